@@ -6,9 +6,9 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.actions.PlanResult.Ending;
 import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.internal.forecast.start.ReplicaMove;
 import dev.pileus.model.internal.maintenance.Relocation;
-import dev.pileus.model.internal.readiness.ReadinessCheck;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Language;
@@ -27,12 +27,15 @@ record ReplicaMoves(ServerApi server, EvacuationPlan plan) {
 
     private static final int SECONDS_TO_STOP = 30;
 
-    /// Returns the first failure, after which no further replica is stopped.
+    /// Returns the first failure or the user's cancellation, after which nothing more is stopped.
     Optional<Ending> run() {
         for (var move : ReplicaMove.in(plan)) {
             var request = "POST /1.0/instances/" + move.instance().name();
             try {
                 run(move);
+                if (Task.isStopped()) {
+                    throw new FailedException(Phrase.of("plan.stopped"));
+                }
             } catch (ClientException | FailedException failed) {
                 return Optional.of(
                         Thread.currentThread().isInterrupted()
@@ -48,26 +51,51 @@ record ReplicaMoves(ServerApi server, EvacuationPlan plan) {
         var key = move.instance();
         var read = server.instances().get(key.project(), key.name());
         var instance = read.value();
+        var relocation = new Relocation(key, move.target(), secondsToStop(instance));
         if (instance.location().equals(plan.member())) {
-            if (instance.volatileKey(Instance.EVACUATE_ORIGIN).isEmpty()) {
-                markOrigin(instance, read.etag());
+            boolean marks = instance.volatileKey(Instance.EVACUATE_ORIGIN).isEmpty();
+            if (marks) {
+                mark(instance, read.etag(), true);
             }
-            var relocation = new Relocation(key, move.target(), secondsToStop(instance));
-            boolean live = plan.forecast(key).orElseThrow().action().word().equals("live-migrate");
-            if (instance.isUp() && !live) {
-                relocation.moveWithRestart(server);
-            } else {
-                relocation.move(server, instance.isUp());
+            try {
+                carry(relocation, instance.isUp());
+            } catch (ClientException | FailedException failure) {
+                if (marks) {
+                    unmarkIfHere(key, failure);
+                }
+                throw failure;
             }
         }
         if (move.awaited()) {
-            awaitReady(instance, key);
+            relocation.awaitReady(server);
         }
     }
 
-    private void markOrigin(Instance instance, String etag) {
+    private void carry(Relocation relocation, boolean runs) {
+        var action = plan.forecast(relocation.instance()).orElseThrow().action();
+        if (runs && !action.word().equals("live-migrate")) {
+            relocation.moveWithRestart(server);
+        } else {
+            relocation.move(server, runs);
+        }
+    }
+
+    /// No restore removes the key from an instance that has not left, and while it stays, a later
+    /// evacuation of another member would not record its own origin.
+    private void unmarkIfHere(InstanceKey key, RuntimeException failure) {
+        try {
+            var read = server.instances().get(key.project(), key.name());
+            if (read.value().location().equals(plan.member())) {
+                mark(read.value(), read.etag(), false);
+            }
+        } catch (ClientException | FailedException kept) {
+            failure.addSuppressed(kept);
+        }
+    }
+
+    private void mark(Instance instance, String etag, boolean leaves) {
         var config = new HashMap<>(instance.config());
-        config.put(Instance.EVACUATE_ORIGIN, plan.member());
+        config.compute(Instance.EVACUATE_ORIGIN, (_, _) -> leaves ? plan.member() : null);
         var update = instance.writable().withConfig(config);
         var accepted = server.instances().update(instance.project(), instance.name(), update, etag);
         OperationWaiter.finish(server, accepted, Duration.ofMinutes(5));
@@ -76,20 +104,5 @@ record ReplicaMoves(ServerApi server, EvacuationPlan plan) {
     private static int secondsToStop(Instance instance) {
         var seconds = instance.setting("boot.host_shutdown_timeout");
         return seconds.matches("\\d{1,9}") ? Integer.parseInt(seconds) : SECONDS_TO_STOP;
-    }
-
-    private void awaitReady(Instance instance, InstanceKey key) {
-        var failure =
-                ReadinessCheck.of(instance, ReadinessCheck.LIMIT)
-                        .flatMap(check ->
-                                check.await(server, key, Thread.currentThread()::isInterrupted)
-                                        .failure());
-        if (failure.isEmpty()
-                && !server.instances().get(key.project(), key.name()).value().isRunning()) {
-            failure = Optional.of(Phrase.of("readback.leftStopped", key.title()));
-        }
-        if (failure.isPresent()) {
-            throw new FailedException(Phrase.of("replicas.unready", key.title(), failure.get()));
-        }
     }
 }

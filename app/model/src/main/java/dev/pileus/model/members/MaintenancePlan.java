@@ -8,11 +8,13 @@ import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlanSheet.State;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.instances.PowerChange;
 import dev.pileus.model.internal.expected.ExpectedMaintenance;
 import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.readback.StatedResults;
+import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.Plan;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
@@ -152,7 +154,12 @@ public record MaintenancePlan(Plan plan, StockCommands commands, String domain, 
             server.members().change(plan.member(), old -> old.withFailureDomain(domain));
         }
         long begun = System.nanoTime();
-        var result = new MaintenanceRun(server).carryOut(plan);
+        // Only an evacuation's own moves can be cancelled.
+        var result =
+                ScopedValue.where(
+                                Task.STOPPED,
+                                () -> plan instanceof EvacuationPlan && progress.isStopped())
+                        .call(() -> new MaintenanceRun(server).carryOut(plan));
         if (!result.isDone()) {
             return outcome(result, true);
         }

@@ -1,14 +1,18 @@
 package dev.pileus.model.internal.maintenance;
 
+import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.internal.readiness.ReadinessCheck;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /// The requests that move one instance to another member. They throw as a [Task] does.
 public record Relocation(InstanceKey instance, String target, int secondsToStop) {
@@ -33,6 +37,25 @@ public record Relocation(InstanceKey instance, String target, int secondsToStop)
                     Phrase.of("members.move.notStarted", instance.title(), target),
                     FailedException.wordsOf(failure));
         }
+    }
+
+    /// Waits until the moved instance runs and has passed its readiness command, if it has one.
+    public void awaitReady(ServerApi server) {
+        BooleanSupplier stopped = () -> Task.isStopped() || Thread.currentThread().isInterrupted();
+        var failure =
+                ReadinessCheck.of(read(server), ReadinessCheck.LIMIT)
+                        .flatMap(check -> check.await(server, instance, stopped).failure());
+        if (failure.isEmpty() && !read(server).isRunning()) {
+            failure = Optional.of(Phrase.of("readback.leftStopped", instance.title()));
+        }
+        if (failure.isPresent()) {
+            throw new FailedException(
+                    Phrase.of("replicas.unready", instance.title(), failure.get()));
+        }
+    }
+
+    private Instance read(ServerApi server) {
+        return server.instances().get(instance.project(), instance.name()).value();
     }
 
     /// Starts the instance even if the user has cancelled, since it would otherwise stay stopped.
