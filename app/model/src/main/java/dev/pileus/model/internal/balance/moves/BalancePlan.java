@@ -5,6 +5,7 @@ import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.internal.balance.moves.BalanceRequest.Move;
 import dev.pileus.model.internal.balance.moves.MoveForecast.Result;
+import dev.pileus.model.internal.maintenance.Relocation;
 import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.internal.readback.Expecting;
@@ -52,11 +53,16 @@ record BalancePlan(List<CheckedMove> moves, List<Remark> obstacles, List<Remark>
                 var result = forecast.check(earlier, move);
                 obstacles.addAll(result.obstacles());
                 cautions.addAll(result.cautions());
+                var awaited = forecast.awaited(earlier, move);
                 result.steps()
                         .forEach(step ->
                                 moves.add(
                                         new CheckedMove(
-                                                move, step, result.runs(), result.interrupts())));
+                                                move,
+                                                step,
+                                                result.runs(),
+                                                result.interrupts(),
+                                                awaited)));
                 earlier.add(move);
             }
         }
@@ -72,7 +78,10 @@ record BalancePlan(List<CheckedMove> moves, List<Remark> obstacles, List<Remark>
 
     /// An ordinary move that first waits for the result of the previous one, and then is checked
     /// against a fresh reading of the cluster.
-    record CheckedMove(Move move, Step planned, boolean runs, boolean interrupts)
+    ///
+    /// @param awaited the earlier moves of replicas that must be ready before this one stops
+    record CheckedMove(
+            Move move, Step planned, boolean runs, boolean interrupts, List<Move> awaited)
             implements Task, Expecting {
         @Override
         public List<Postcondition> postconditions() {
@@ -81,6 +90,7 @@ record BalancePlan(List<CheckedMove> moves, List<Remark> obstacles, List<Remark>
 
         @Override
         public void run(ServerApi server) {
+            awaited.forEach(one -> new Relocation(one.instance(), one.to(), 0).awaitReady(server));
             if (!ReadBack.current().confirm().isAsPlanned()) {
                 throw new FailedException(Phrase.of("balance.obstacle.earlier"));
             }

@@ -121,6 +121,17 @@ public final class MoveForecast {
         return new Result(plan.steps(), obstacles, cautions, instance.isUp(), !alone.isEmpty());
     }
 
+    /// Returns the earlier moves that restart a replica of an instance that restarts too.
+    List<Move> awaited(List<Move> earlier, Move move) {
+        var restarting =
+                image.instance(move.instance()).filter(terms::restarts).stream()
+                        .flatMap(one -> rules.siblings(one).stream())
+                        .filter(terms::restarts)
+                        .map(InstanceKey::of)
+                        .toList();
+        return earlier.stream().filter(one -> restarting.contains(one.instance())).toList();
+    }
+
     private static Result refused(String key, Move move) {
         var why = Remark.danger(key, move.instance().title(), move.from(), move.to());
         return new Result(List.of(), List.of(why), List.of(), false, false);

@@ -4,8 +4,11 @@ import static dev.pileus.model.internal.balance.Sketch.container;
 import static dev.pileus.model.internal.balance.Sketch.live;
 import static dev.pileus.model.internal.balance.Sketch.replica;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.api.StatusCode;
+import dev.pileus.model.actions.Script;
+import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.balance.Sketch;
 import dev.pileus.model.internal.balance.moves.BalanceRequest.Move;
 import dev.pileus.model.internal.balance.moves.BalanceRequest.Reason;
@@ -82,6 +85,29 @@ class BalancePlanTest {
                         "a is the only running replica of db. The service is down while it restarts.");
         assertThat(plan.moves().getFirst().objection(cluster.image())).isEmpty();
         assertThat(plan.goesOnAfterFailure()).isFalse();
+    }
+
+    @Test
+    void restartsNoReplicaWhileAnEarlierOneIsNotReady() throws Exception {
+        var first = move("a", "m1", "m2");
+        var second = move("b", "m1", "m3");
+        var moves = plan(replicas(StatusCode.RUNNING), first, second).moves();
+
+        assertThat(moves.getFirst().awaited()).isEmpty();
+        assertThat(plan(replicas(StatusCode.STOPPED), first, second).moves().getLast().awaited())
+                .isEmpty();
+        try (var server = Script.start();
+                var client = server.client()) {
+            server.answers("/1.0/instances/a", "{\"name\":\"a\",\"status_code\":102}");
+            assertThatThrownBy(() -> moves.getLast().run(client))
+                    .satisfies(failure ->
+                            assertThat(
+                                            ENGLISH.text(
+                                                    FailedException.wordsOf(
+                                                            (RuntimeException) failure)))
+                                    .contains("a is not ready after its move"));
+            assertThat(server.requests()).containsOnly("GET /1.0/instances/a");
+        }
     }
 
     @Test
