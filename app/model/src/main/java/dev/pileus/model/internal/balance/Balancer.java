@@ -9,6 +9,7 @@ import dev.pileus.model.internal.balance.moves.MoveForecast;
 import dev.pileus.model.internal.balance.moves.MoveTerms;
 import dev.pileus.model.internal.state.ApartRules;
 import dev.pileus.model.internal.state.ApartRules.Break;
+import dev.pileus.model.internal.state.PlacementGroups;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
@@ -195,6 +196,11 @@ public final class Balancer {
                         Collectors.groupingBy(this::cause, LinkedHashMap::new, Collectors.toList()))
                 .forEach((cause, all) ->
                         left.add(Phrase.of("balance.left.rules", titles(all), Phrase.of(cause))));
+        image.instances().stream()
+                .flatMap(one -> PlacementGroups.Name.of(one).stream())
+                .filter(group -> PlacementGroups.rule(image, group).isEmpty())
+                .findFirst()
+                .ifPresent(group -> left.add(Phrase.of("apart.health.gap", group.group())));
         sentence("balance.left.room", withoutRoom).ifPresent(left::add);
         var shares = shares();
         if (shares.getMax() - shares.getMin() > BalanceSearch.TOLERANCE) {

@@ -94,6 +94,18 @@ class BalancerTest {
     }
 
     @Test
+    void anUnreadPlacementGroupIsNotCalledBalanced() {
+        var cluster =
+                new Sketch(64, 64)
+                        .add(
+                                container("a", "m1", 1).with(PlacementGroups.KEY, "g"),
+                                container("b", "m1", 1).with(PlacementGroups.KEY, "g"));
+
+        assertThat(text(propose(cluster)))
+                .startsWith("Balance has no move to propose. The placement group g has not been");
+    }
+
+    @Test
     void restartsNothingForATrivialGain() {
         var cluster =
                 new Sketch(100, 100).add(container("big", "m1", 40), container("tiny", "m1", 1));
