@@ -22,20 +22,21 @@ class RemarkBoxIT {
     void remarksOfOneToneShareABoxAndNoneIsLost() {
         var remarks =
                 List.of(
-                        remark(Tone.DANGER, "A"),
-                        remark(Tone.CAUTION, "B"),
-                        remark(Tone.DANGER, "C"));
+                        remark(Tone.CAUTION, "B", "why"),
+                        remark(Tone.DANGER, "A", "why"),
+                        remark(Tone.DANGER, "C", "other"),
+                        remark(Tone.DANGER, "D", "why"));
         var messages = new Messages(Language.ENGLISH, Desktop.CLOCK);
 
         var boxes = FxThread.ask(() -> RemarkBox.byTone(remarks, messages));
 
         assertThat(boxes)
                 .map(RemarkBoxIT::texts)
-                .containsExactly(List.of("A", "why", "• C why"), List.of("B", "why"));
+                .containsExactly(List.of("A D", "why", "• C other"), List.of("B", "why"));
     }
 
-    private static Remark remark(Tone tone, String headline) {
-        return new Remark(tone, Phrase.verbatim(headline), Phrase.verbatim("why"));
+    private static Remark remark(Tone tone, String headline, String cause) {
+        return new Remark(tone, Phrase.verbatim(headline), Phrase.verbatim(cause));
     }
 
     private static List<String> texts(Node box) {
