@@ -195,7 +195,9 @@ class VolumesIT {
         assertThat(cluster.client("storage", "volume", "get", "default", "data", "user.note"))
                 .isEqualTo("newer");
         window.awaitSaid("m2 · not in use");
-        assertThat(window.says("data/before")).isFalse();
+        assertThat(window.saidIn("#inspector"))
+                .anyMatch(text -> text.contains("m2 · not in use"))
+                .noneMatch(text -> text.contains("data/before"));
         window.dismissNotices();
         window.pick("#volume-data", "menu-volume-copy");
         window.click("#wizard-next");
