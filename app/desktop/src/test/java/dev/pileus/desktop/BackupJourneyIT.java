@@ -170,7 +170,9 @@ class BackupJourneyIT {
             window.awaitClickable("#plan-cancel");
             // The view behind the dialog names instances too.
             Supplier<String> plan = () -> String.join("\n", window.saidIn(".dialog-card"));
-            window.awaitShown("the volume in the plan", () -> plan.get().contains("uploads@m1"));
+            window.awaitShown(
+                    "the volume in the plan",
+                    () -> plan.get().contains("default/uploads (pool default on m1)"));
             assertThat(plan.get().contains("default/db"))
                     .isEqualTo(subject instanceof Entity.Project);
             Desktop.act(window.console().shell()::closeDialog);
