@@ -70,6 +70,9 @@ final class HeadroomEstimate {
         private final List<Instance> instances = new ArrayList<>();
         private final List<Long> sizes = new ArrayList<>();
 
+        /// The bytes that may all belong to one instance, by member.
+        private final Map<String, Long> guessed = new HashMap<>();
+
         long bytes() {
             return sizes.stream().mapToLong(Long::longValue).sum();
         }
@@ -109,6 +112,9 @@ final class HeadroomEstimate {
             var demand = demands.computeIfAbsent(eligible.needs(instance), _ -> new Demand());
             demand.instances.add(instance);
             demand.sizes.add(memory.needed(instance));
+            if (memory.isGuessed(instance)) {
+                demand.guessed.merge(instance.location(), demand.sizes.getLast(), Long::sum);
+            }
         }
     }
 
@@ -121,6 +127,7 @@ final class HeadroomEstimate {
         long unplaced = 0;
         var taken = new HashMap<String, Long>();
         var homeless = new ArrayList<InstanceKey>();
+        var unmeasured = new ArrayList<String>();
         for (var entry : demands.entrySet()) {
             var demand = entry.getValue();
             var own = targets(Map.of(entry.getKey(), demand));
@@ -135,6 +142,12 @@ final class HeadroomEstimate {
                 demand.instances.forEach(one -> homeless.add(InstanceKey.of(one)));
             } else {
                 unplaced += pack(demand.sizes, candidates, taken);
+                long roomiest = free(candidates.getFirst());
+                if (demand.guessed.values().stream().anyMatch(bytes -> bytes > roomiest)) {
+                    demand.instances.stream()
+                            .filter(memory::isGuessed)
+                            .forEach(one -> unmeasured.add(InstanceKey.of(one).title()));
+                }
             }
         }
         long missing = Math.max(-spare, unplaced);
@@ -142,7 +155,7 @@ final class HeadroomEstimate {
             return new Headroom.NoTarget(homeless);
         }
         if (missing <= 0) {
-            return new Headroom.Fits(spare, staying);
+            return unmeasured.isEmpty() ? new Headroom.Fits(spare, staying) : untold(unmeasured);
         }
         var untold = all.untold().stream().filter(name -> !leaving.contains(name)).toList();
         return untold.isEmpty() ? new Headroom.Lacks(missing) : untold(untold);
@@ -198,7 +211,7 @@ final class HeadroomEstimate {
         return free.getOrDefault(member, OptionalLong.empty()).orElse(0);
     }
 
-    private static Headroom untold(List<String> members) {
-        return new Headroom.Unknown(Phrase.of("health.room.untold", CheckRun.names(members)));
+    private static Headroom untold(List<String> names) {
+        return new Headroom.Unknown(Phrase.of("health.room.untold", CheckRun.names(names)));
     }
 }

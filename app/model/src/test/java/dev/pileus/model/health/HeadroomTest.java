@@ -71,6 +71,18 @@ class HeadroomTest {
     }
 
     @Test
+    void unmeasuredContainersAreNotTakenToShareTheirMemoryEvenly() {
+        cluster.scene.running("m1", "a", "b");
+        cluster.usedGib.put("m1", 24L);
+        assertThat(without("m1").fits()).isTrue();
+
+        cluster.usedGib.put("m1", 30L);
+
+        assertThat(without("m1")).isInstanceOf(Headroom.Unknown.class);
+        assertThat(said(without("m1").detail())).matches("The memory use of a.*b is not known.");
+    }
+
+    @Test
     void aContainerNeedsNoMoreThanItsLimit() {
         cluster.scene.add(Guest.running("a").with("limits.memory", "1GiB"));
         assertThat(without("m1")).isEqualTo(new Headroom.Fits(47 * GIB, 0));

@@ -51,6 +51,14 @@ public final class MemoryEstimate {
         return image.members().stream().anyMatch(one -> load(one.name()).isPresent());
     }
 
+    /// Returns whether [#needed] is a mere share of the member's memory in use, since the instance
+    /// runs with neither a limit nor a measurement. The instance may use nothing, or all of it.
+    public boolean isGuessed(Instance instance) {
+        return instance.isUp()
+                && MeasuredUsage.of(image, instance).memory() == 0
+                && limit(instance).isEmpty();
+    }
+
     /// Returns the full limit for a virtual machine. A running container needs what it was measured
     /// to use, or else a share of the memory in use on its member. Nothing tells what a stopped one
     /// will use, so it counts as 0.
@@ -68,6 +76,9 @@ public final class MemoryEstimate {
             return Math.min(
                     measured,
                     load(instance.location()).map(MemberLoad::memoryUsed).orElse(measured));
+        }
+        if (limit.isPresent() && load(instance.location()).isEmpty()) {
+            return limit.getAsLong();
         }
         var share = shares.computeIfAbsent(instance.location(), this::shares);
         return limit.isPresent() ? (long) (limit.getAsLong() * share.scale()) : share.unlimited();
@@ -100,7 +111,7 @@ public final class MemoryEstimate {
 
     /// Returns `limits.memory` in bytes, or 1 GiB for a virtual machine without it; empty for a
     /// container without it, or if it is a percentage.
-    private static OptionalLong limit(Instance instance) {
+    public static OptionalLong limit(Instance instance) {
         var text = instance.setting("limits.memory");
         if (text.isEmpty()) {
             return instance.isVirtualMachine()
