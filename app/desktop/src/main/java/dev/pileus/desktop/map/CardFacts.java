@@ -62,7 +62,7 @@ final class CardFacts {
 
     private record Asked(String member, int most, @Nullable InstanceKey marked) {}
 
-    private record Derived(ApartRules rules, Set<InstanceKey> breaking, MemoryEstimate memory) {}
+    private record Derived(ApartRules rules, Set<InstanceKey> breaking) {}
 
     CardFacts(ClusterImage image, DrawnMoves moves, CardTexts texts) {
         this.image = image;
@@ -187,16 +187,21 @@ final class CardFacts {
                 .orElse("");
     }
 
-    /// Returns the forecast's figure, marked where it is a share of the member's memory.
+    /// Returns a virtual machine's size, or what a container uses, or else its limit.
     private String memory(Instance instance) {
-        long bytes = derived().memory().needed(instance);
-        if (bytes == 0) {
-            return messages.text("map.unknown");
+        var limit = MemoryEstimate.limit(instance);
+        if (instance.isVirtualMachine() && limit.isPresent()) {
+            return messages.quantities().bytes(limit.getAsLong());
         }
-        var amount = messages.quantities().bytes(bytes);
-        boolean exact =
-                instance.isVirtualMachine() || MeasuredUsage.of(image, instance).memory() > 0;
-        return exact ? amount : messages.text("map.row.about", amount);
+        var state = instance.state();
+        long used =
+                state == null ? MeasuredUsage.of(image, instance).memory() : state.memory().usage();
+        if (used > 0) {
+            return messages.quantities().bytes(used);
+        }
+        return limit.isPresent()
+                ? messages.text("map.row.limit", messages.quantities().bytes(limit.getAsLong()))
+                : messages.text("map.unknown");
     }
 
     private Gauge.Reading processor(CardContent card) {
@@ -241,9 +246,7 @@ final class CardFacts {
                     rules.breaks().stream()
                             .flatMap(one -> one.instances().stream())
                             .collect(Collectors.toSet());
-            derived =
-                    new Derived(
-                            rules, breaking, new MemoryEstimate(image, image.instancesByMember()));
+            derived = new Derived(rules, breaking);
         }
         return derived;
     }
