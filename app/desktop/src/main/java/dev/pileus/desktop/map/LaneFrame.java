@@ -55,7 +55,7 @@ final class LaneFrame extends Pane {
         return name;
     }
 
-    void show(MapLayout.Lane lane, CardTexts texts, CardFacts facts) {
+    void show(MapLayout.Lane lane, double height, CardTexts texts, CardFacts facts) {
         usual = texts.lane(lane);
         summary.setText(usual);
         boolean silent = lane.silent() > 0;
@@ -64,7 +64,7 @@ final class LaneFrame extends Pane {
         impact.setOnShowing(_ -> impact.setText(facts.impact(lane)));
         title.setTooltip(lane.impact().isPresent() ? impact : null);
         var bounds = lane.bounds();
-        resizeRelocate(bounds.getMinX(), bounds.getMinY(), bounds.getWidth(), bounds.getHeight());
+        resizeRelocate(bounds.getMinX(), bounds.getMinY(), bounds.getWidth(), height);
         requestLayout();
     }
 

@@ -201,6 +201,20 @@ record MapLayout(
         return !places.isEmpty() && places.getFirst().listing().isShown();
     }
 
+    /// Returns the height to which lanes are drawn. Around lists they end below the lowest card,
+    /// and still take a drop further down.
+    double frameHeight() {
+        var cards =
+                Stream.concat(
+                        places.stream().map(Place::bounds),
+                        expected.stream().map(ExpectedPlace::bounds));
+        return isListing()
+                ? Math.min(
+                        height,
+                        cards.mapToDouble(Rectangle2D::getMaxY).max().orElse(0) + COLUMN_GAP)
+                : height;
+    }
+
     /// Returns a copy of the layout in which each lane carries the impact of all its members
     /// failing.
     MapLayout withImpacts(Function<Lane, Optional<FailureImpact>> impacts) {

@@ -315,11 +315,12 @@ final class MapStage extends Region {
                 known.put(frame.name(), frame);
             }
         }
+        double height = layout.frameHeight();
         var frames =
                 layout.lanes().stream()
                         .map(lane -> {
                             var frame = known.computeIfAbsent(lane.name(), LaneFrame::new);
-                            frame.show(lane, texts, facts);
+                            frame.show(lane, height, texts, facts);
                             return frame;
                         })
                         .toList();

@@ -3,17 +3,23 @@ package dev.pileus.desktop.map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.pileus.api.InstanceState;
+import dev.pileus.api.Json;
 import dev.pileus.desktop.Desktop;
 import dev.pileus.desktop.SceneRobot;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.theme.Theme;
+import dev.pileus.model.plan.Guest;
+import dev.pileus.model.plan.Scene;
+import dev.pileus.model.plan.Software;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.Reachability;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import javafx.event.Event;
@@ -79,6 +85,38 @@ class MapRowsIT {
         assertThat(window.texts("#card-node3 .instance-row .row-note")).containsOnly("Unknown");
         assertThat(window.texts("#card-node1 .needed")).containsExactly("needed for quorum");
         assertThat(window.texts("#map-summary")).containsExactly("3 members · 10 instances");
+    }
+
+    @Test
+    void aContainerShowsOnlyItsOwnMemory() {
+        var image =
+                Scene.of(Software.INCUS_NEWEST, "node1")
+                        .uses("node1", 12, 1)
+                        .add(Guest.running("limited").on("node1").with("limits.memory", "2GiB"))
+                        .running("node1", "polled", "unreported")
+                        .image();
+        var state =
+                Json.mapper()
+                        .convertValue(
+                                Map.of("memory", Map.of("usage", 48 << 20)), InstanceState.class);
+
+        window.show(
+                image.withInstances(
+                        image.instances().stream()
+                                .map(one ->
+                                        one.name().equals("polled") ? one.withState(state) : one)
+                                .toList()));
+
+        assertThat(window.texts(".instance-row .row-memory"))
+                .containsExactlyInAnyOrder("≤ 2 GiB", "48 MiB", "unknown");
+    }
+
+    @Test
+    void lanesEndBelowTheTallestCard() {
+        window.show(PlacementSamples.of(3));
+
+        assertThat(window.bounds(".lane").getMaxY() - window.bounds("#card-node1").getMaxY())
+                .isBetween(8.0, 24.0);
     }
 
     @Test
