@@ -43,6 +43,9 @@ final class UsageChart {
 
     private static final double MARK = 130;
 
+    /// The height in pixels of the row that holds the labels of the marks.
+    private static final double MARK_ROW = 20;
+
     private static final long DAY = 86_400;
 
     /// The possible distances in seconds between two labels of the time axis.
@@ -152,8 +155,8 @@ final class UsageChart {
             label(whyEmpty, "quiet-text", x(0) + 8, y(0.6), x(1) - x(0) - 16, Pos.CENTER)
                     .setWrapText(true);
         } else {
-            label(amount(shown.top()), "load-scale", 0, y(1), SCALE - 6, Pos.CENTER_RIGHT);
-            label("0", "load-scale", 0, y(0) - 14, SCALE - 6, Pos.CENTER_RIGHT);
+            label(amount(shown.top()), "usage-scale", 0, y(1), SCALE - 6, Pos.CENTER_RIGHT);
+            label("0", "usage-scale", 0, y(0) - 14, SCALE - 6, Pos.CENTER_RIGHT);
         }
         if (plots(Figure.CPU) || !shown.lines().isEmpty()) {
             drawMarks(shown);
@@ -182,7 +185,7 @@ final class UsageChart {
             if (left + TIME <= x(1)) {
                 label(
                         format.format(at.atZone(zone)),
-                        "load-scale",
+                        "usage-scale",
                         left,
                         y(0) + 3,
                         TIME,
@@ -192,7 +195,7 @@ final class UsageChart {
     }
 
     /// Draws a line for each event. Only the processor's chart has their labels. Lines and labels
-    /// that have no room are left out.
+    /// that have no room are left out, and a line without a label ends below the labels.
     private void drawMarks(UsageCurves shown) {
         var lines = new ArrayList<Double>();
         var taken = new ArrayList<Double>();
@@ -208,8 +211,12 @@ final class UsageChart {
             plot.getChildren().add(line);
             boolean before = x + 5 + MARK > x(1);
             double left = before ? x - 5 - MARK : x + 5;
-            if (plots(Figure.CPU)
-                    && taken.stream().allMatch(other -> Math.abs(other - left) >= MARK)) {
+            if (!plots(Figure.CPU)) {
+                continue;
+            }
+            if (taken.stream().anyMatch(other -> Math.abs(other - left) < MARK + 10)) {
+                line.setStartY(y(1) + MARK_ROW);
+            } else {
                 taken.add(left);
                 var side = before ? Pos.CENTER_RIGHT : Pos.CENTER_LEFT;
                 label(text, "usage-event", left, y(1) + 2, MARK, side);
@@ -234,7 +241,7 @@ final class UsageChart {
         if (points.size() == 1) { // a line without length is not drawn
             line.getPoints().addAll(x(points.getFirst().x()) - 1, y(points.getFirst().y()));
         }
-        line.getStyleClass().add("load-line");
+        line.getStyleClass().add("usage-line");
         ToneStyle.paint(line, colour);
         plot.getChildren().add(line);
     }
