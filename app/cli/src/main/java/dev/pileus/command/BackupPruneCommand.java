@@ -5,10 +5,11 @@ import dev.pileus.model.internal.backup.job.BackupOwners;
 import dev.pileus.model.internal.backup.retention.Retention;
 import dev.pileus.model.internal.backup.retention.RetentionDecision;
 import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.internal.connections.DefaultClusterName;
 import dev.pileus.model.text.Phrase;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -76,18 +77,21 @@ final class BackupPruneCommand extends ConsoleCommand {
     /// Returns the keys of the clusters to prune; several if clusters have had the same name.
     private Set<String> chosen(Stream<StoredBackup> backups, BackupOwners owners) {
         var byName = new TreeMap<String, Set<String>>();
-        backups.forEach(backup ->
-                backup.manifest()
-                        .ifPresent(manifest ->
-                                byName.computeIfAbsent(
-                                                manifest.cluster().name(), _ -> new HashSet<>())
-                                        .add(owners.of(backup))));
+        var byDefaultName = new HashMap<String, Set<String>>();
+        for (var backup : backups.filter(one -> one.manifest().isPresent()).toList()) {
+            var source = backup.manifest().orElseThrow().cluster();
+            byName.computeIfAbsent(source.name(), _ -> new HashSet<>()).add(owners.of(backup));
+            if (DefaultClusterName.of(source.certificate()).equals(cluster)) {
+                byDefaultName
+                        .computeIfAbsent(source.name(), _ -> new HashSet<>())
+                        .add(owners.of(backup));
+            }
+        }
+        var named = cluster.isEmpty() ? byName.values() : byDefaultName.values();
         var choices =
-                byName.entrySet().stream()
-                        .filter(one -> cluster.isEmpty() || one.getKey().equals(cluster))
-                        .map(Map.Entry::getValue)
-                        .distinct()
-                        .toList();
+                byName.containsKey(cluster) && !cluster.isEmpty()
+                        ? List.of(byName.get(cluster))
+                        : named.stream().distinct().toList();
         if (choices.size() != 1 && !byName.isEmpty()) {
             throw new CommandFailure(
                     Phrase.of("retention.cli.cluster", String.join(", ", byName.keySet())),

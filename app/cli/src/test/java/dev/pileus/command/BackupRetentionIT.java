@@ -111,6 +111,18 @@ class BackupRetentionIT {
                 .isEqualTo(2);
         assertThat(backups.pileus("backup", "prune", from, "--keep-last=1", "--dry-run").out())
                 .containsPattern(first.id() + " +Delete");
+        var shown =
+                "cluster-" + first.manifest().orElseThrow().cluster().certificate().substring(0, 4);
+        assertThat(
+                        backups.pileus(
+                                        "backup",
+                                        "prune",
+                                        from,
+                                        "--keep-last=1",
+                                        "--dry-run",
+                                        "--cluster=" + shown)
+                                .out())
+                .containsPattern(first.id() + " +Delete");
         try (var _ = first.hold()) {
             var log = home.resolve("log");
             assertThat(

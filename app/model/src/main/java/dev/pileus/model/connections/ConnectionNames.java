@@ -3,6 +3,7 @@ package dev.pileus.model.connections;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.internal.route.RemoteSocket;
 import dev.pileus.model.connections.internal.Route;
+import dev.pileus.model.internal.connections.DefaultClusterName;
 import dev.pileus.model.internal.connections.SandboxServers;
 import java.util.Collections;
 import java.util.Optional;
@@ -13,7 +14,6 @@ import java.util.stream.Stream;
 /// Proposes unique names for connections, and formats their addresses for display.
 public final class ConnectionNames {
     private static final String NAMELESS = "local";
-    private static final int DIGITS = 4;
 
     private final ConnectionBook book;
 
@@ -108,12 +108,8 @@ public final class ConnectionNames {
                 : ofCertificate(cluster);
     }
 
-    /// Returns a name that is the same through every member, and differs between clusters.
     private static String ofCertificate(ClusterConnection cluster) {
-        var fingerprint = cluster.server().environment().certificateFingerprint();
-        return fingerprint.length() < DIGITS
-                ? "cluster"
-                : "cluster-" + fingerprint.substring(0, DIGITS);
+        return DefaultClusterName.of(cluster.server().environment().certificateFingerprint());
     }
 
     /// Formats an endpoint as `10.0.1.11:8443`, or as the path of its socket.

@@ -6,11 +6,13 @@ import dev.pileus.model.internal.backup.restore.BackupHistory.Archive;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupManifest;
 import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.internal.connections.DefaultClusterName;
 import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,9 +59,10 @@ public final class BackupChoice {
                         .orElseGet(() ->
                                 store.names().stream()
                                         .filter(name -> !isNamed || name.startsWith(id))
-                                        .map(name -> StoredBackup.read(store, name)));
+                                        .map(name -> StoredBackup.read(store, name)))
+                        .toList();
         var all =
-                candidates
+                candidates.stream()
                         .filter(one ->
                                 one.manifest()
                                         .map(manifest -> isOf(manifest.cluster(), cluster))
@@ -72,7 +75,14 @@ public final class BackupChoice {
                     .map(one -> of(one, time))
                     .orElseThrow(() -> new FailedException(Phrase.of("backup.unknown", from, id)));
         }
-        requireOneCluster(all);
+        if (clusters(all).size() > 1) {
+            throw new FailedException(
+                    Phrase.of("restore.choice.clusters", String.join(", ", clusters(all))));
+        }
+        if (clusters(all).isEmpty() && !clusters(candidates).isEmpty()) {
+            var others = String.join(", ", clusters(candidates));
+            throw new FailedException(Phrase.of("restore.choice.others", from, cluster, others));
+        }
         var now = time.instant();
         // If all are in the future, it is this computer's clock that is wrong.
         boolean dated = all.stream().anyMatch(one -> !one.isFuture(now));
@@ -163,10 +173,12 @@ public final class BackupChoice {
     private static boolean isOf(BackupManifest.Source source, String cluster) {
         return source.name().equals(cluster)
                 || cluster.isEmpty()
+                || DefaultClusterName.of(source.certificate()).equals(cluster)
                 || (cluster.length() >= FINGERPRINT && source.certificate().startsWith(cluster));
     }
 
-    private static void requireOneCluster(List<StoredBackup> backups) {
+    /// Returns the name and fingerprint of each cluster that has one of the backups.
+    private static Collection<String> clusters(List<StoredBackup> backups) {
         var clusters = new LinkedHashMap<String, String>();
         backups.stream()
                 .flatMap(one -> one.manifest().stream())
@@ -183,9 +195,6 @@ public final class BackupChoice {
                                                                 FINGERPRINT,
                                                                 one.certificate().length()))
                                         + ")"));
-        if (clusters.size() > 1) {
-            throw new FailedException(
-                    Phrase.of("restore.choice.clusters", String.join(", ", clusters.values())));
-        }
+        return clusters.values();
     }
 }

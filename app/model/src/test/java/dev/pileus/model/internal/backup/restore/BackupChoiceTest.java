@@ -182,6 +182,18 @@ class BackupChoiceTest {
     }
 
     @Test
+    void knowsAClusterByTheNameThatTheConsoleShows() throws IOException {
+        write(OLDER);
+        sample.cluster = "new";
+        write(NEWER);
+
+        assertThat(choose("", "cluster-oldo").backup().id()).isEqualTo(OLDER);
+        assertThatThrownBy(() -> choose("", "sandbox"))
+                .hasMessageContainingAll(
+                        "restore.choice.others", "old (oldoldoldold)", "new (newnewnewnew)");
+    }
+
+    @Test
     void readsOneBackupUnderAnyName() throws IOException {
         write("from tape");
 
