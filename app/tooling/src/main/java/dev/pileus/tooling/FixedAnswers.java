@@ -10,6 +10,7 @@ import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,16 +33,11 @@ final class FixedAnswers {
     private static final long GIB = 1L << 30;
     private static final Map<String, Long> DISK = Map.of("used", 62 * GIB, "total", 400 * GIB);
     private static final Map<String, Object> POOL = Map.of("space", DISK, "inodes", Map.of());
-    private static final Map<String, Object> HARDWARE =
-            Map.of(
-                    "cpu",
-                    Map.of("architecture", "x86_64", "total", 8),
-                    "memory",
-                    Map.of("used", 12 * GIB, "total", 32 * GIB),
-                    "network",
-                    Map.of("cards", List.of(Map.of("ports", List.of(Map.of("id", "eth1"))))));
-    private static final Map<String, Object> SYSTEM =
-            Map.of("uptime", 1_100_000, "load_averages", List.of(2.0, 1.8, 1.7));
+
+    /// The kinds of the sandbox's instances, and the GiB of memory that each is shown to use.
+    private static final List<String> KINDS = List.of("web", "db", "cache", "queue", "build");
+
+    private static final List<Integer> KIND_GIB = List.of(2, 8, 3, 1, 6);
 
     /// Maps real image fingerprints, which depend on the host's busybox, to fixed ones.
     private final Map<String, String> fingerprints = new LinkedHashMap<>();
@@ -88,25 +84,31 @@ final class FixedAnswers {
         var answer = Json.mapper().readTree(text);
         if (answer instanceof ObjectNode envelope
                 && answer.path("type").asString().equals("sync")) {
-            envelope.set("metadata", fixed(target.split("\\?", 2)[0], answer.path("metadata")));
+            envelope.set("metadata", fixed(target, answer.path("metadata")));
         }
         return answer.toString();
     }
 
-    private static JsonNode fixed(String path, JsonNode metadata) {
+    private static JsonNode fixed(String target, JsonNode metadata) {
+        var path = target.split("\\?", 2)[0];
         if (path.matches("/1.0/storage-pools/[^/]+/resources")) {
             return tree(POOL);
         } else if (path.matches("/1.0/cluster/members/[^/]+/state")) {
-            metadata.asObject().set("sysinfo", tree(SYSTEM));
+            var loads = Collections.nCopies(3, usedGib(target) / 5.0);
+            metadata.asObject()
+                    .set("sysinfo", tree(Map.of("uptime", 1_100_000, "load_averages", loads)));
             metadata.path("storage_pools")
                     .forEach(pool -> pool.asObject().setAll(tree(POOL).asObject()));
         } else if (path.startsWith("/1.0/images")) {
             metadata.findParents("size").forEach(image -> image.asObject().put("size", 2_000_000));
+        } else if (path.matches("/1.0/instances/[^/]+/state")) {
+            fixState(metadata, path.split("/", -1)[3]);
         } else if (path.startsWith("/1.0/instances")) {
-            metadata.findParents("pid").forEach(state -> fixUsage(state.asObject()));
+            metadata.findParents("expanded_config")
+                    .forEach(one -> fixState(one.path("state"), one.path("name").asString()));
         }
         return switch (path) {
-            case "/1.0/resources" -> tree(HARDWARE);
+            case "/1.0/resources" -> hardware(usedGib(target));
             case "/1.0/operations" -> tree(Map.of());
             case "/1.0/warnings" -> tree(List.of());
             case "/1.0/certificates" -> fixedCertificates(metadata);
@@ -114,10 +116,37 @@ final class FixedAnswers {
         };
     }
 
-    private static void fixUsage(ObjectNode state) {
-        state.set("memory", tree(Map.of("usage", 48L << 20)));
+    /// Returns the memory in use on the member that a request names: its instances' and 1 GiB.
+    private static int usedGib(String target) {
+        return target.contains("m3") ? 7 : 18;
+    }
+
+    private static JsonNode hardware(int usedGib) {
+        return tree(
+                Map.of(
+                        "cpu",
+                        Map.of("architecture", "x86_64", "total", 8),
+                        "memory",
+                        Map.of("used", usedGib * GIB, "total", 32 * GIB),
+                        "network",
+                        Map.of("cards", List.of(Map.of("ports", List.of(Map.of("id", "eth1")))))));
+    }
+
+    /// Fixes an instance's usage, and adds an address where it has none: members that share a
+    /// computer cannot each have the bridge.
+    private static void fixState(JsonNode node, String name) {
+        if (!(node instanceof ObjectNode state)) {
+            return;
+        }
+        int kind = Math.max(0, KINDS.indexOf(name.split("-", 2)[0]));
+        state.set("memory", tree(Map.of("usage", KIND_GIB.get(kind) * GIB)));
         state.set("cpu", tree(Map.of("usage", 3_000_000_000L)));
         state.set("disk", tree(Map.of()));
+        if (!state.path("network").has("eth0")) {
+            var text = "10.211.77." + (kind + 1) + name.substring(name.length() - 1);
+            var address = Map.of("family", "inet", "scope", "global", "address", text);
+            state.set("network", tree(Map.of("eth0", Map.of("addresses", List.of(address)))));
+        }
     }
 
     /// Replaces the trust store's certificates with fixed ones and sorts them by name, since

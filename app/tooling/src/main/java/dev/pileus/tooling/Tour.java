@@ -201,7 +201,7 @@ public final class Tour {
         cancelDrag();
         shell.look().show(Theme.LIGHT); // a dragged card keeps the theme in which it was picked up
         shell.views().show(shot.view());
-        if (shot.selected() instanceof Entity.Console) {
+        if (shot.selected() instanceof Entity.Console || shot.name().equals("drag")) {
             shell.selection().clear();
         } else {
             shell.selection().select(shot.selected());

@@ -48,6 +48,8 @@ record TourShot(
                     new TourShot("map", View.Place.MAP),
                     new TourShot("member", View.Place.MAP).of(MEMBER),
                     new TourShot("drag", View.Place.MAP).of(MEMBER).pressing("#card-m2"),
+                    new TourShot("balance", View.Place.MAP).doing("cluster.balance"),
+                    new TourShot("", View.Place.MAP).pressing("#balance-discard"),
                     new TourShot("evacuate", View.Place.MAP).of(MEMBER).doing("member.evacuate"),
                     new TourShot("add-member", View.Place.MAP)
                             .doing("member.add")
