@@ -51,10 +51,10 @@ class ReleaseCheckTest {
                 .containsExactly(
                         "CI test",
                         "CI test --part 1/5",
-                        "CI test --part 2/5",
-                        "CI test --part 3/5",
-                        "CI test --part 4/5",
-                        "CI test --part 5/5",
+                        "CI test --share 2/5",
+                        "CI test --share 3/5",
+                        "CI test --share 4/5",
+                        "CI test --share 5/5",
                         "test --host",
                         "test --windows");
         assertThat(check("", "").exitCode()).isZero();
@@ -78,7 +78,7 @@ class ReleaseCheckTest {
         assertThat(takeCalls()).hasSize(8);
 
         assertThat(check("", "").exitCode()).isZero();
-        assertThat(takeCalls()).containsExactly("CI test --part 2/5", "test --host");
+        assertThat(takeCalls()).containsExactly("CI test --share 2/5", "test --host");
     }
 
     @Test

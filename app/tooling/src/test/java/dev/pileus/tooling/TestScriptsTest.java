@@ -16,6 +16,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The scripts behind `./pileus test`.
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "The scripts need bash")
@@ -35,16 +36,15 @@ class TestScriptsTest {
 
     @TempDir private Path folder;
 
-    @Test
-    void theFivePartsHoldEveryIntegrationTestClassOnce() throws IOException {
-        var dealt = new ArrayList<String>();
-        for (int part = 1; part <= 5; part++) {
-            var script = "root=$0; . \"$root/.ci/tests\"; classes_of_part $1 5";
-            Command.of("bash", "-c", script, ROOT.toString(), Integer.toString(part))
-                    .output()
-                    .lines()
-                    .forEach(dealt::add);
-        }
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "for n in 1 2 3 4 5; do classes_of_part $n 5; done",
+                "slow_classes; for n in 1 2 3 4 5; do classes_of_share $n 5; done"
+            })
+    void dealsOutEveryIntegrationTestClassOnce(String dealing) throws IOException {
+        var script = "root=$0; . \"$root/.ci/tests\"; " + dealing;
+        var dealt = Command.of("bash", "-c", script, ROOT.toString()).output().lines().toList();
 
         try (var files = Files.walk(ROOT)) {
             assertThat(dealt)
@@ -72,6 +72,7 @@ class TestScriptsTest {
         "--part, such as 3/5",
         "--part 0/5, such as 3/5",
         "--part 6/5, such as 3/5",
+        "--share 3, --share takes a number",
         "--fuzz soon, whole minutes",
         "--host lvm floppy, some of: install",
         "--all --quick, does not expect '--quick'",
