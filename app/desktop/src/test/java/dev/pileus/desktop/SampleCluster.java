@@ -7,8 +7,10 @@ import dev.pileus.api.Cluster;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
+import dev.pileus.api.MemberState.Usage;
 import dev.pileus.api.Server;
 import dev.pileus.api.Server.ServerEnvironment;
+import dev.pileus.api.StoragePool;
 import dev.pileus.api.Warning;
 import dev.pileus.cloud.ServiceAddress;
 import dev.pileus.model.store.ClusterDefinitions;
@@ -130,6 +132,36 @@ public final class SampleCluster {
                 image.unread(),
                 image.definitions(),
                 image.pending());
+    }
+
+    /// Returns a cluster with one pool, and a member for each share of that pool in use.
+    public static ClusterImage withPoolUsage(List<Integer> percentages) {
+        var image = image();
+        var members = new ArrayList<MemberImage>();
+        for (int used : percentages) {
+            var name = "node" + (members.size() + 1);
+            var pools = Map.of("local", new Usage(used * GIB, 100 * GIB));
+            var load =
+                    new MemberLoad(
+                            OptionalDouble.empty(), 16, GIB, 64 * GIB, Optional.empty(), pools);
+            var member = wire(name, name, "default", "Online", "", List.of(), List.of());
+            members.add(new MemberImage(member, Optional.of(load), List.of(), Optional.empty()));
+        }
+        var pool = new StoragePool(Map.of(), "", "local", "dir", List.of(), "Created", List.of());
+        return new ClusterImage(
+                NOW,
+                image.link(),
+                image.server(),
+                image.cluster(),
+                members,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                new ClusterDefinitions(
+                        List.of(pool), List.of(), List.of(), Map.of(), List.of(), List.of()));
     }
 
     private static ClusterImage of(

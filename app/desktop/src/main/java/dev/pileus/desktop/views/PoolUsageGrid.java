@@ -5,7 +5,6 @@ import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.shell.Shell;
-import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
@@ -81,6 +80,7 @@ final class PoolUsageGrid {
         table.setFixedCellSize(ROW_HEIGHT);
         table.getStyleClass().add("entity-table");
         table.getColumns().add(memberColumn());
+        table.setSkin(new ScrollingSkin<>(table));
         var title = Widgets.label(messages.text("views.storage.usage"), "field-title");
         title.setLabelFor(table);
         node = new VBox(6, title, table);
@@ -143,16 +143,18 @@ final class PoolUsageGrid {
 
         MemberCell() {
             dot.getStyleClass().add("dot");
+            dot.setVisible(false);
+            setGraphic(dot);
             getStyleClass().add("column-name");
         }
 
         @Override
         protected void updateItem(@Nullable Row row, boolean empty) {
             super.updateItem(row, empty);
-            setGraphic(row == null ? null : dot);
+            dot.setVisible(row != null);
             setText(row == null ? null : row.member());
             if (row != null) {
-                ToneStyle.paint(dot, row.tone());
+                ScrollingSkin.paint(dot, row.tone());
             }
         }
     }
@@ -166,6 +168,8 @@ final class PoolUsageGrid {
             this.pool = pool;
             bar.setPrefWidth(BAR_WIDTH);
             bar.getStyleClass().add("usage-bar");
+            bar.setVisible(false);
+            setGraphic(bar);
             setOnMouseClicked(_ -> selection.select(new Entity.StoragePool(pool)));
         }
 
@@ -173,11 +177,12 @@ final class PoolUsageGrid {
         protected void updateItem(@Nullable Row row, boolean empty) {
             super.updateItem(row, empty);
             var usage = Optional.ofNullable(row).flatMap(one -> one.usage(pool));
-            setGraphic(usage.isPresent() ? bar : null);
+            bar.setVisible(usage.isPresent());
             setText(row == null ? null : usage.map(this::text).orElse("–"));
             if (row != null && usage.isPresent()) {
                 bar.setProgress(row.share(pool));
-                ToneStyle.paint(bar, row.share(pool) < NEARLY_FULL ? Tone.NEUTRAL : Tone.DANGER);
+                ScrollingSkin.paint(
+                        bar, row.share(pool) < NEARLY_FULL ? Tone.NEUTRAL : Tone.DANGER);
             }
         }
 

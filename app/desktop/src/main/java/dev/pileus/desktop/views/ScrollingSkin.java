@@ -1,16 +1,28 @@
 package dev.pileus.desktop.views;
 
+import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.model.text.Tone;
+import javafx.scene.Node;
 import javafx.scene.control.TableRow;
 import javafx.scene.control.TableView;
 import javafx.scene.control.skin.TableViewSkin;
 import javafx.scene.control.skin.VirtualFlow;
 
 /// Scrolls a table without styling each reused row again. JavaFX applies CSS to all cells of a row
-/// whose text has changed, which takes more than a third of a frame. A cell that changes a style
-/// class with its item must apply that itself, and rows cannot be striped.
+/// whose text has changed, which takes more than a third of a frame. So a cell keeps its graphic
+/// and colours it with [#paint], and rows cannot be striped.
 final class ScrollingSkin<T> extends TableViewSkin<T> {
     ScrollingSkin(TableView<T> table) {
         super(table);
+    }
+
+    /// Applies a tone to a cell's graphic at once, since rows are reused after the frame's CSS
+    /// pass.
+    static void paint(Node graphic, Tone tone) {
+        if (!graphic.getStyleClass().contains(tone.styleClass())) {
+            ToneStyle.paint(graphic, tone);
+            graphic.applyCss();
+        }
     }
 
     @Override
@@ -31,6 +43,6 @@ final class ScrollingSkin<T> extends TableViewSkin<T> {
     }
 
     private static boolean isPlain(TableRow<?> row) {
-        return !row.isEmpty() && !row.isSelected() && !row.isFocused();
+        return !row.isSelected() && !row.isFocused();
     }
 }

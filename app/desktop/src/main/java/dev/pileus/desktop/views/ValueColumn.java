@@ -3,9 +3,7 @@ package dev.pileus.desktop.views;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.content.Column;
 import dev.pileus.desktop.theme.TextRuler;
-import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.model.text.Messages;
-import dev.pileus.model.text.Tone;
 import java.util.Comparator;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -109,15 +107,9 @@ final class ValueColumn<R, T> extends TableColumn<R, T> {
             dot.setVisible(value != null); // if it were removed, it would have to be styled again
             setText(value == null ? null : messages.text(column.text().apply(value)));
             if (value != null) {
-                column.manner().dot().ifPresent(tone -> paint(tone.apply(value)));
-            }
-        }
-
-        /// Applies the style at once, since [ScrollingSkin] reuses rows after the frame's CSS pass.
-        private void paint(Tone tone) {
-            if (!dot.getStyleClass().contains(tone.styleClass())) {
-                ToneStyle.paint(dot, tone);
-                dot.applyCss();
+                column.manner()
+                        .dot()
+                        .ifPresent(tone -> ScrollingSkin.paint(dot, tone.apply(value)));
             }
         }
     }

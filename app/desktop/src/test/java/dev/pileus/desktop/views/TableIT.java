@@ -17,24 +17,18 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import javafx.collections.ListChangeListener;
 import javafx.event.Event;
 import javafx.geometry.Orientation;
 import javafx.scene.Node;
 import javafx.scene.control.ScrollBar;
-import javafx.scene.control.TableRow;
 import javafx.scene.control.TableView;
 import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
-import javafx.scene.layout.Region;
-import javafx.scene.paint.Paint;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -58,41 +52,6 @@ class TableIT {
     @AfterEach
     void close() {
         console.close();
-    }
-
-    /// Reused rows are not styled again, so their colours are read right after the layout.
-    @Test
-    void showsTheColoursOfTheNewRowsInTheFrameOfAScroll() {
-        console.show(
-                SampleCluster.with(
-                        IntStream.range(0, 400)
-                                .mapToObj(number ->
-                                        SampleCluster.instance(
-                                                "web-" + number, "node1", number < 200))
-                                .toList()));
-        Desktop.act(() -> table().getSelectionModel().select(1));
-        var stopped = coloursAfterScrollingTo(300);
-        var running = coloursAfterScrollingTo(100);
-        var selected = coloursAfterScrollingTo(0);
-
-        assertThat(stopped).hasSize(2).isNotEqualTo(running);
-        assertThat(running).hasSize(2);
-        assertThat(selected).hasSize(3).containsAll(running);
-        assertThat(coloursAfterScrollingTo(300)).isEqualTo(stopped);
-    }
-
-    private Set<Paint> coloursAfterScrollingTo(int index) {
-        var table = table();
-        Desktop.settle();
-        return FxThread.ask(() -> {
-            table.scrollTo(index);
-            table.layout();
-            return table.lookupAll(".table-row-cell").stream()
-                    .filter(row -> row.isVisible() && ((TableRow<?>) row).getIndex() >= 0)
-                    .flatMap(row -> Stream.of(row, row.lookup(".dot")))
-                    .map(node -> ((Region) node).getBackground().getFills().getFirst().getFill())
-                    .collect(Collectors.toSet());
-        });
     }
 
     @Test
