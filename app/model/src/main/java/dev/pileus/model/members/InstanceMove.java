@@ -7,6 +7,9 @@ import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.internal.apart.ApartBreaks;
+import dev.pileus.model.internal.forecast.start.ReplicaStops;
+import dev.pileus.model.internal.maintenance.ReplicaReadiness;
+import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.plan.InstancePrediction;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
@@ -189,6 +192,10 @@ public record InstanceMove(
                                     Collectors.toMap(
                                             Move::instance, Move::target, (first, _) -> first));
             all.addAll(ApartBreaks.ofMoves(image, places));
+            var restarting = moves.stream().filter(move -> move.manner() == Manner.RESTARTS);
+            all.addAll(
+                    ReplicaStops.cautions(
+                            image, restarting.map(Move::instance).collect(Collectors.toSet())));
         }
         if (undone.isEmpty()) {
             all.addAll(TiedMoves.cautions(image, moves));
@@ -239,7 +246,7 @@ public record InstanceMove(
                 moves.isEmpty()
                         ? undone.stream().map(Move::from)
                         : moves.stream().map(Move::target);
-        return of(image, moves, targets.distinct().toList(), commands, undone).cautioned(image);
+        return of(image, moves, targets.distinct().toList(), commands, undone).cautioned(ReplicaReadiness.inform(PlanFacts.of(image, "")));
     }
 
     private static InstanceMove of(

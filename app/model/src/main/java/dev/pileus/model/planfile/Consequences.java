@@ -5,6 +5,7 @@ import dev.pileus.api.StorageVolume;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.instances.PowerChange;
+import dev.pileus.model.internal.forecast.start.ReplicaStops;
 import dev.pileus.model.internal.planning.Identifying;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.members.InstanceTexts;
@@ -134,8 +135,9 @@ final class Consequences {
                         image.instances().stream().map(one -> one.withState(null)).toList());
     }
 
+    /// Omits that replicas were not asked: `pileus plan` cannot ask them, and `pileus apply` does.
     private static Stream<Remark> warnings(PlannedChange plan, PlanSheet sheet) {
-        return Stream.of(sheet.remarks(), plan.obstacles(), plan.cautions()).flatMap(List::stream);
+        return Stream.of(sheet.remarks(), plan.obstacles(), plan.cautions()).flatMap(List::stream).filter(one -> !ReplicaStops.isUnasked(one));
     }
 
     private static Consequence remark(Remark remark, Messages messages) {

@@ -1,6 +1,7 @@
 package dev.pileus.model.internal.readiness;
 
 import dev.pileus.api.Instance;
+import dev.pileus.base.internal.Deadline;
 import dev.pileus.base.internal.Retry;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.internal.readiness.InstanceCommand.Result;
@@ -74,6 +75,11 @@ public record ReadinessCheck(String command, Duration limit, Optional<Phrase> fa
                 .poll(
                         () -> attempt(api, key, stopped),
                         result -> result.failure().isEmpty() || stopped.getAsBoolean());
+    }
+
+    /// Returns whether a single attempt succeeds before the deadline.
+    public boolean passes(ServerApi api, InstanceKey key, Deadline end) {
+        return fault.isEmpty() && !end.passed() && attempt(api, key, end::passed).reason().isEmpty();
     }
 
     private Result attempt(ServerApi api, InstanceKey key, BooleanSupplier stopped) {

@@ -3,6 +3,8 @@ package dev.pileus.model.internal.wiring;
 import dev.pileus.api.StoragePool;
 import dev.pileus.client.ClientException;
 import dev.pileus.model.definitions.PoolVolumes;
+import dev.pileus.model.internal.maintenance.DisplacedInstances;
+import dev.pileus.model.internal.maintenance.ReplicaReadiness;
 import dev.pileus.model.internal.planning.Need;
 import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.members.CephRemovalPlan;
@@ -32,6 +34,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,7 +50,18 @@ final class Needs {
             case VolumeRequest _, ScheduleRequest _ -> volumes(request.subject());
             // Without a quorum, asking would only hang.
             case MemberRequest.Remove(var member) when Quorum.of(image).holds() ->
-                    List.of(new CephCheck(member), new AllVolumes());
+                    Stream.concat(
+                                    Stream.of(new CephCheck(member), new AllVolumes()),
+                                    ReplicaReadiness.of(image.instancesOn(member).stream()).stream())
+                            .toList();
+            case MemberRequest.Evacuate(var member, _) when Quorum.of(image).holds() ->
+                    ReplicaReadiness.of(image.instancesOn(member).stream());
+            case MemberRequest.Restore(var member, _, _) when Quorum.of(image).holds() ->
+                    ReplicaReadiness.of(
+                            DisplacedInstances.running(image.instances(), member).stream()
+                                    .flatMap(key -> image.instance(key).stream()));
+            case InstanceRequest.Move _ when Quorum.of(image).holds() ->
+                    ReplicaReadiness.of(image.instancesOf(request.subject()).stream());
             case ImageChange.Copy _, ClusterRequest.Form _ -> List.of(new Connections());
             case AccessRequest _,
                     ArchiveRequest _,

@@ -2,6 +2,7 @@ package dev.pileus.model.internal.wiring;
 
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.internal.edits.ResourceRequest;
+import dev.pileus.model.internal.maintenance.ReplicaReadiness;
 import dev.pileus.model.internal.planning.Footprint;
 import dev.pileus.model.internal.planning.Need;
 import dev.pileus.model.internal.planning.PlanFacts;
@@ -9,6 +10,8 @@ import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.DefinitionChange;
+import dev.pileus.model.request.InstanceRequest;
+import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.request.Plannable;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterImage;
@@ -97,7 +100,9 @@ public final class Requests {
         public PlannedChange draft(PlanFacts facts) {
             var context = Contexts.of(facts);
             if (request instanceof ChangeRequest known) {
-                return Drafts.of(known, isReviewed, facts.image(), context);
+                boolean stops = known instanceof MemberRequest || known instanceof InstanceRequest.Move;
+                var image = stops ? ReplicaReadiness.inform(facts) : facts.image();
+                return Drafts.of(known, isReviewed, image, context);
             }
             return isOwnPlan()
                     ? request.plan(facts.image(), context)

@@ -6,6 +6,7 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.internal.balance.moves.BalanceRequest.Move;
 import dev.pileus.model.internal.balance.moves.MoveForecast.Result;
 import dev.pileus.model.internal.maintenance.Relocation;
+import dev.pileus.model.internal.maintenance.ReplicaReadiness;
 import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.internal.readback.Expecting;
@@ -29,6 +30,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// The moves of a [BalanceRequest] that are left to do. The first failure ends the run.
@@ -37,7 +39,7 @@ record BalancePlan(List<CheckedMove> moves, List<Remark> obstacles, List<Remark>
     private static final Duration MEMBER_TIMEOUT = Duration.ofSeconds(15);
 
     static BalancePlan of(List<Move> wanted, PlanFacts facts) {
-        var image = facts.image();
+        var image = ReplicaReadiness.inform(facts);
         var forecast = new MoveForecast(image, new MoveTerms(image), facts.remote());
         var earlier = new ArrayList<Move>();
         var moves = new ArrayList<CheckedMove>();
@@ -101,7 +103,9 @@ record BalancePlan(List<CheckedMove> moves, List<Remark> obstacles, List<Remark>
                                 EnumSet.allOf(Part.class),
                                 MEMBER_TIMEOUT,
                                 InstantSource.system());
-                objection(now)
+                var need = new ReplicaReadiness(Set.of(move.instance()));
+                var facts = PlanFacts.of(now, "").with(need, Optional.of(need.ask(server, now)));
+                objection(ReplicaReadiness.inform(facts))
                         .ifPresent(why -> {
                             throw new FailedException(why.sentences());
                         });

@@ -1,6 +1,7 @@
 package dev.pileus.model.internal.balance.moves;
 
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.internal.maintenance.ReplicaReadiness;
 import dev.pileus.model.internal.planning.Footprint;
 import dev.pileus.model.internal.planning.Need;
 import dev.pileus.model.internal.planning.PlanFacts;
@@ -53,7 +54,8 @@ public record BalanceRequest(List<Move> moves) implements PlanRequest {
 
     @Override
     public List<Need<?>> needs(ClusterImage image) {
-        return List.of();
+        return ReplicaReadiness.of(
+ moves.stream().flatMap(one -> image.instance(one.instance).stream()));
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.internal.balance.moves.BalanceRequest.Move;
 import dev.pileus.model.internal.forecast.start.ArrivalMode;
+import dev.pileus.model.internal.forecast.start.ReplicaStops;
 import dev.pileus.model.internal.forecast.start.StartForecast;
 import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.internal.state.ApartRules;
@@ -40,7 +41,7 @@ public final class MoveForecast {
     /// The plan of one move.
     ///
     /// @param steps one, or none if the move is out of the question
-    /// @param interrupts whether it restarts the only running replica of a rule
+    /// @param interrupts whether it restarts a replica while no other is ready
     record Result(
             List<StepPlan.Step> steps,
             List<Remark> obstacles,
@@ -110,15 +111,9 @@ public final class MoveForecast {
         if (obstacles.isEmpty() && fillsPool(earlier, move)) {
             return refused("balance.obstacle.pool", move);
         }
-        var alone =
-                rules.rules(instance).stream()
-                        .filter(rule -> terms.restarts(instance) && runsAlone(instance, rule))
-                        .toList();
-        alone.forEach(rule ->
-                cautions.add(
-                        Remark.caution(
-                                "balance.onlyReplica", move.instance().title(), rule.title())));
-        return new Result(plan.steps(), obstacles, cautions, instance.isUp(), !alone.isEmpty());
+        boolean interrupts =
+                cautions.stream().anyMatch(one -> says(one, "replicas.") && !ReplicaStops.isUnasked(one));
+        return new Result(plan.steps(), obstacles, cautions, instance.isUp(), interrupts);
     }
 
     /// Returns the earlier moves that restart a replica of an instance that restarts too.
@@ -138,22 +133,16 @@ public final class MoveForecast {
     }
 
     /// Returns whether no other target would do better: any move parts the neighbours on a member's
-    /// own bridge, and the rules have been compared already.
+    /// own bridge or restarts a replica, and the rules have been compared already.
     private static boolean isUnavoidable(Remark caution) {
-        return Stream.of(caution.headline(), caution.detail())
-                .anyMatch(text ->
-                        text instanceof Phrase.Keyed(var key, _)
-                                && (key.equals(StartRisk.NEIGHBOURS) || key.startsWith("apart.")));
+        return Stream.of(StartRisk.NEIGHBOURS, "apart.", "replicas.")
+                .anyMatch(prefix -> says(caution, prefix));
     }
 
-    private boolean runsAlone(Instance instance, ApartRules.Rule rule) {
-        return rules.replicas().getOrDefault(rule, List.of()).stream()
-                .noneMatch(one ->
-                        one.isRunning()
-                                && !one.name().equals(instance.name())
-                                && image.member(one.location())
-                                        .filter(MemberImage::answers)
-                                        .isPresent());
+    private static boolean says(Remark caution, String keyPrefix) {
+        return Stream.of(caution.headline(), caution.detail())
+                .anyMatch(text ->
+                        text instanceof Phrase.Keyed(var key, _) && key.startsWith(keyPrefix));
     }
 
     /// Returns whether the disks of all moves to a target may exceed its pool. Counts no space as

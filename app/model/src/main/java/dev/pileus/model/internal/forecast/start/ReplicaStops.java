@@ -4,6 +4,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.internal.state.ApartRules;
 import dev.pileus.model.internal.state.ApartRules.Rule;
+import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.internal.state.PlacementGroups;
 import dev.pileus.model.plan.Caution;
 import dev.pileus.model.plan.EvacuationPlan;
@@ -12,38 +13,55 @@ import dev.pileus.model.plan.RestorePlan;
 import dev.pileus.model.plan.UserImpact;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The running replicas of one rule that an evacuation or a restore stops, if only for a restart. A
+/// The running replicas of one rule that a plan stops, if only for a restart. A
 /// rule with one known instance counts too: servers list those of a dead member without their keys.
 ///
 /// @param serving the replicas that run meanwhile. If the plan moves one first and awaits it, they
 ///   include those that stop after it
 public record ReplicaStops(Rule rule, List<InstanceKey> stopping, List<Instance> serving) {
+    private static final String UNASKED = "replicas.unasked";
     private static final String OUTAGE = "replicas.outage";
     private static final Set<UserImpact> UNINTERRUPTED =
             Set.of(UserImpact.STAYS_UP, UserImpact.LEFT_RUNNING);
+
+    /// The replicas that have a readiness command and are not known to pass it. The planner adds
+    /// this to the image; previews lack it, and a rolling run asks by itself.
+    ///
+    /// @param asked whether commands were run for the plan
+    public record Unproven(Set<InstanceKey> replicas, boolean asked) {}
 
     /// Returns an entry for each rule of which a plan stops a replica.
     ///
     /// @param away the other members that go down, whose replicas do not count as serving
     public static List<ReplicaStops> of(ClusterImage image, Plan plan, Collection<String> away) {
-        var stopped = stopped(plan);
-        if (stopped.stream()
-                .flatMap(key -> image.instance(key).stream())
-                .noneMatch(ReplicaStops::mayHaveRule)) {
-            return List.of();
-        }
         var awaited =
                 ReplicaMove.in(plan).stream()
                         .filter(ReplicaMove::awaited)
                         .map(ReplicaMove::instance)
                         .toList();
+        return of(image, stopped(plan), awaited, away);
+    }
+
+    private static List<ReplicaStops> of(
+            ClusterImage image,
+            Set<InstanceKey> stopped,
+            List<InstanceKey> awaited,
+            Collection<String> away) {
+        if (stopped.stream()
+                .flatMap(key -> image.instance(key).stream())
+                .noneMatch(ReplicaStops::mayHaveRule)) {
+            return List.of();
+        }
         var all = new ArrayList<ReplicaStops>();
         for (var entry : ApartRules.of(image).replicas().entrySet()) {
             var running = entry.getValue().stream().filter(Instance::isRunning).toList();
@@ -86,24 +104,48 @@ public record ReplicaStops(Rule rule, List<InstanceKey> stopping, List<Instance>
         return stopped;
     }
 
-    private static boolean isInService(ClusterImage image, String member) {
+    public static boolean isInService(ClusterImage image, String member) {
         return image.member(member)
                 .filter(one -> one.answers() && one.condition() == MemberStatus.ONLINE)
                 .isPresent();
     }
 
-    /// Returns a plan's cautions, preceded by one for each service that it interrupts.
+    /// Returns a plan's cautions, preceded by one for each service that it may interrupt.
     public static List<Caution> cautions(ClusterImage image, Plan plan) {
         var outages =
                 of(image, plan, List.of()).stream()
-                        .filter(one -> one.serving.isEmpty())
-                        .map(one -> one.risk(plan.member()).caution());
-        return Stream.concat(outages, plan.cautions().stream()).toList();
+                        .flatMap(one -> one.outage(image, plan.member()).stream());
+        return Stream.concat(outages.map(StartRisk::caution), plan.cautions().stream()).toList();
+    }
+
+    /// Returns a caution for each service that the restart of these instances may interrupt.
+    public static List<Remark> cautions(ClusterImage image, Set<InstanceKey> restarting) {
+        return of(image, restarting, List.of(), List.of()).stream()
+                .flatMap(one -> one.outage(image, "").stream())
+                .map(StartRisk::remark)
+                .toList();
+    }
+
+    private Optional<StartRisk> outage(ClusterImage image, String member) {
+        if (serving.isEmpty()) {
+            return Optional.of(risk(member));
+        }
+        var others = serving.stream().map(InstanceKey::of).toList();
+        return Observations.of(image)
+                .get(Unproven.class)
+                .filter(unproven -> unproven.replicas.containsAll(others))
+                .map(unproven -> unproven.asked ? "replicas.unproven" : UNASKED)
+                .map(key -> StartRisk.ofReplicas(key, rule.title(), stopping, List.of(member)));
     }
 
     /// Returns whether a risk says that a service is interrupted.
     public static boolean isOutage(StartRisk risk) {
         return risk.cause().textKey().equals(OUTAGE);
+    }
+
+    /// Returns whether a caution says only that the other replicas were not asked.
+    public static boolean isUnasked(Remark caution) {
+        return caution.headline() instanceof Phrase.Keyed(var key, _) && key.equals(UNASKED);
     }
 
     /// Returns whether every running replica stops, at once or in turn.

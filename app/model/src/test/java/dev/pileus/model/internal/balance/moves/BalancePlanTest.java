@@ -12,6 +12,7 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.balance.Sketch;
 import dev.pileus.model.internal.balance.moves.BalanceRequest.Move;
 import dev.pileus.model.internal.balance.moves.BalanceRequest.Reason;
+import dev.pileus.model.internal.maintenance.ReplicaReadiness;
 import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Language;
@@ -19,6 +20,8 @@ import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Remark;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
@@ -80,9 +83,7 @@ class BalancePlanTest {
         var cluster = replicas(StatusCode.STOPPED);
         var plan = plan(cluster, move("a", "m1", "m2"));
 
-        assertThat(texts(plan.cautions()))
-                .contains(
-                        "a is the only running replica of db. The service is down while it restarts.");
+        assertThat(texts(plan.cautions())).anyMatch(one -> one.contains("db is interrupted"));
         assertThat(plan.moves().getFirst().objection(cluster.image())).isEmpty();
         assertThat(plan.goesOnAfterFailure()).isFalse();
     }
@@ -111,6 +112,24 @@ class BalancePlanTest {
     }
 
     @Test
+    void runsAMoveWhoseOtherReplicaWasNotAskedOnlyIfThatIsReady() {
+        var cluster =
+                new Sketch(32, 32, 32)
+                        .add(
+                                replica(container("a", "m1", 4), "db"),
+                                replica(container("b", "m1", 4), "db")
+                                        .with("user.pileus.readiness.command", "check"));
+        var plan = plan(cluster, move("a", "m1", "m2"));
+        var failed =
+                PlanFacts.of(cluster.image(), "")
+                        .with(new ReplicaReadiness(Set.of()), Optional.of(Set.of()));
+
+        assertThat(plan.obstacles()).isEmpty();
+        assertThat(texts(plan.cautions())).anyMatch(one -> one.contains("is ready is unknown"));
+        assertThat(plan.moves().getFirst().objection(ReplicaReadiness.inform(failed))).isPresent();
+    }
+
+    @Test
     void objectsToAMoveThatHasBecomeWorseThanPlanned() {
         var step = plan(replicas(StatusCode.RUNNING), move("a", "m1", "m2")).moves().getFirst();
         Function<Sketch, String> objection =
@@ -121,7 +140,7 @@ class BalancePlanTest {
 
         assertThat(objection.apply(replicas(StatusCode.RUNNING))).isEmpty();
         assertThat(objection.apply(replicas(StatusCode.STOPPED)))
-                .contains("has become the only running replica");
+                .contains("No other replica is known to be ready now");
         assertThat(objection.apply(replicas(StatusCode.RUNNING).move("b", "m2")))
                 .contains("closer to its replicas");
         assertThat(objection.apply(replicas(StatusCode.RUNNING).add(live("new", "m2", 30))))
