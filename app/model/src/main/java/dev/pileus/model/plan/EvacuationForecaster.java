@@ -38,8 +38,7 @@ record EvacuationForecaster(
     /// since the administrator's scriptlet chooses the targets.
     EvacuationPlan plan() {
         var stock = byServer();
-        if (stock.instances().stream()
-                .flatMap(one -> image.instance(one.key()).stream())
+        if (Stream.concat(image.instancesOn(member).stream(), Origins.away(image, member).stream())
                 .noneMatch(ReplicaStops::mayHaveRule)) {
             return stock;
         }

@@ -126,16 +126,18 @@ final class CapacityRules {
     /// together and those that other preconditions cover.
     static List<Warning> warnings(MaintenancePlan plan, List<String> turn) {
         var warnings = new ArrayList<Warning>();
+        boolean restores = plan.plan() instanceof RestorePlan;
         for (var caution : plan.plan().cautions()) {
             boolean own =
                     caution instanceof Caution.OthersInMaintenance
-                            || (caution instanceof Caution.Uncertain
-                                    && plan.plan() instanceof RestorePlan)
+                            || (caution instanceof Caution.Uncertain && restores)
                             || (caution instanceof Caution.OriginElsewhere(_, var origin)
                                     && turn.contains(origin));
             var risk = StartRisk.of(caution);
             if (risk.isPresent()) {
                 risk.filter(one -> !one.isCertain() && !ReplicaMove.isNote(one))
+                        // By then the run has checked the instances that ran before.
+                        .filter(one -> !(restores && ReplicaStops.isLeftStopped(one)))
                         .map(CapacityRules::warning)
                         .ifPresent(warnings::add);
             } else if (!own) {

@@ -1,5 +1,6 @@
 package dev.pileus.model.rolling;
 
+import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.client.login.internal.LoginProblem;
 import dev.pileus.model.change.PlannedChange.Outcome;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -158,14 +160,12 @@ final class MaintenanceSteps implements AutoCloseable {
         return begin(Step.RESTORE, member, plan);
     }
 
-    /// Starts what a restore has stopped, in case that its failure was not seen as it happened.
-    private void startAgain(MemberRun member, RunSurvey survey) {
-        var baseline = context.run().baseline();
+    /// Starts what a step has stopped, in case that its failure was not seen as it happened.
+    private void startAgain(RunSurvey survey, Predicate<Instance> ran) {
         var stopped =
                 survey.image().instances().stream()
-                        .filter(one -> !one.isUp())
+                        .filter(one -> !one.isUp() && ran.test(one))
                         .map(InstanceKey::of)
-                        .filter(key -> baseline.accepts(RunBaseline.returning(member, key)))
                         .toList();
         if (!stopped.isEmpty()) {
             context.cluster().startAgain(stopped, context.production());
@@ -204,7 +204,10 @@ final class MaintenanceSteps implements AutoCloseable {
             return retryRestore(member, failure.orElseThrow());
         }
         if (step == Step.RESTORE && survey.status(name).inMaintenance()) {
-            startAgain(member, survey);
+            var baseline = context.run().baseline();
+            startAgain(
+                    survey,
+                    one -> baseline.accepts(RunBaseline.returning(member, InstanceKey.of(one))));
         }
         // A lapse of the login ends only the wait, not the operation.
         if (failure.isPresent() && LoginProblem.in(ENGLISH.text(failure.get())).isEmpty()) {
@@ -214,6 +217,14 @@ final class MaintenanceSteps implements AutoCloseable {
         if (survey.status(name) == goal) {
             return results.passesUnseen(step, member, survey)
                     && complete(step, member, () -> survey, Phrase.verbatim(""));
+        }
+        if (step == Step.EVACUATE) {
+            // The console may have ended between the stop and the start of a replica's move.
+            startAgain(
+                    survey,
+                    one ->
+                            one.volatileKey(Instance.EVACUATE_ORIGIN).equals(name)
+                                    && member.instances().contains(InstanceKey.of(one)));
         }
         // Retries the step, with its preconditions: it was never sent, or failed unobserved.
         return context.advance(draft -> draft.step(name, step, StepState::again));

@@ -12,6 +12,7 @@ import dev.pileus.model.rolling.Hold.Choice;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.RollingRequest.Job;
 import dev.pileus.model.rolling.RollingRequest.Pace;
+import dev.pileus.model.store.InstanceKey;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -82,6 +83,33 @@ class ReplicaGateTest {
 
         assertThat(console.paused().step()).isEqualTo(Step.RESTORE);
         assertThat(console.reason()).contains(LAST, "db1, db2");
+    }
+
+    @Test
+    void aResumedRunStartsAReplicaThatItsInterruptedMoveHasLeftStopped() {
+        Consumer<Scene> others =
+                scene ->
+                        scene.add(replica("db2").on("m2"))
+                                .add(marked(replica("old").on("m1").status(StatusCode.STOPPED)));
+        var console = start(others.andThen(scene -> scene.add(replica("db1").on("m4"))));
+        console.until(_ -> !cluster.done(Step.EVACUATE).isEmpty());
+        cluster.tick();
+        cluster.tick();
+
+        // The console has died after the move of db1, before the server's evacuation.
+        cluster.evacuated.clear();
+        var db1 = marked(replica("db1").on("m1").status(StatusCode.STOPPED));
+        cluster.extras = others.andThen(scene -> scene.add(db1));
+        console.reopen();
+
+        // The fake does not start it, so the run names it before it goes on.
+        assertThat(console.reason()).contains("db1");
+        assertThat(cluster.started).extracting(InstanceKey::name).containsOnly("db1");
+        assertThat(cluster.done(Step.REBOOT)).isEmpty();
+    }
+
+    private static Guest marked(Guest guest) {
+        return guest.with(Instance.EVACUATE_ORIGIN, "m4");
     }
 
     @Test

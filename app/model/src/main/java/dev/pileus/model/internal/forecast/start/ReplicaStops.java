@@ -2,6 +2,7 @@ package dev.pileus.model.internal.forecast.start;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
+import dev.pileus.api.StatusCode;
 import dev.pileus.model.internal.state.ApartRules;
 import dev.pileus.model.internal.state.ApartRules.Rule;
 import dev.pileus.model.internal.state.Observations;
@@ -30,6 +31,7 @@ import java.util.stream.Stream;
 ///   include those that stop after it
 public record ReplicaStops(Rule rule, List<InstanceKey> stopping, List<Instance> serving) {
     private static final String UNASKED = "replicas.unasked";
+    private static final String LEFT_STOPPED = "replicas.leftStopped";
     private static final String OUTAGE = "replicas.outage";
     private static final Set<UserImpact> UNINTERRUPTED =
             Set.of(UserImpact.STAYS_UP, UserImpact.LEFT_RUNNING);
@@ -110,12 +112,30 @@ public record ReplicaStops(Rule rule, List<InstanceKey> stopping, List<Instance>
                 .isPresent();
     }
 
-    /// Returns a plan's cautions, preceded by one for each service that it may interrupt.
+    /// Returns a plan's cautions, preceded by one for each service that it may interrupt, and for
+    /// each replica that an earlier evacuation may have left stopped.
     public static List<Caution> cautions(ClusterImage image, Plan plan) {
         var outages =
                 of(image, plan, List.of()).stream()
                         .flatMap(one -> one.outage(image, plan.member()).stream());
-        return Stream.concat(outages.map(StartRisk::caution), plan.cautions().stream()).toList();
+        var risks = Stream.concat(outages, leftStopped(image, plan.member()));
+        return Stream.concat(risks.map(StartRisk::caution), plan.cautions().stream()).toList();
+    }
+
+    /// Omits the replicas that the server has stopped, since a restore starts them or warns.
+    private static Stream<StartRisk> leftStopped(ClusterImage image, String member) {
+        return image.instances().stream()
+                .filter(one -> one.statusCode() == StatusCode.STOPPED && mayHaveRule(one))
+                .filter(one -> one.volatileKey(Instance.EVACUATE_ORIGIN).equals(member))
+                .filter(one -> !one.volatileKey(Instance.LAST_POWER).equals("RUNNING"))
+                .map(one ->
+                        StartRisk.ofReplicas(
+                                LEFT_STOPPED, member, List.of(InstanceKey.of(one)), List.of(one.location())));
+    }
+
+    /// Returns whether a risk says that an earlier evacuation may have left a replica stopped.
+    public static boolean isLeftStopped(StartRisk risk) {
+        return risk.cause().textKey().equals(LEFT_STOPPED);
     }
 
     /// Returns a caution for each service that the restart of these instances may interrupt.
