@@ -37,11 +37,12 @@ record ReplicaMoves(ServerApi server, EvacuationPlan plan) {
                     throw new FailedException(Phrase.of("plan.stopped"));
                 }
             } catch (ClientException | FailedException failed) {
-                return Optional.of(
-                        Thread.currentThread().isInterrupted()
-                                ? new Ending.Unseen(request)
-                                : new Ending.Failed(
-                                        request, ENGLISH.text(FailedException.wordsOf(failed))));
+                if (Thread.currentThread().isInterrupted()) {
+                    return Optional.of(new Ending.Unseen(request));
+                }
+                var words = FailedException.wordsOf(failed);
+                Relocation.FAILURE.orElse(_ -> {}).accept(words);
+                return Optional.of(new Ending.Failed(request, ENGLISH.text(words)));
             }
         }
         return Optional.empty();

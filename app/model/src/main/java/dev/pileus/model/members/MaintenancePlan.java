@@ -1,8 +1,6 @@
 package dev.pileus.model.members;
 
-import dev.pileus.model.actions.MaintenanceRun;
 import dev.pileus.model.actions.PlanProgress;
-import dev.pileus.model.actions.PlanResult;
 import dev.pileus.model.actions.PlanResult.InstanceResult;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
@@ -155,17 +153,17 @@ public record MaintenancePlan(Plan plan, StockCommands commands, String domain, 
         }
         long begun = System.nanoTime();
         // Only an evacuation's own moves can be cancelled.
-        var result =
+        var attempt =
                 ScopedValue.where(
                                 Task.STOPPED,
                                 () -> plan instanceof EvacuationPlan && progress.isStopped())
-                        .call(() -> new MaintenanceRun(server).carryOut(plan));
-        if (!result.isDone()) {
-            return outcome(result, true);
+                        .call(() -> MaintenanceAttempt.run(server, plan));
+        if (!attempt.result().isDone()) {
+            return outcome(attempt, true);
         }
         took.set(Duration.ofNanos(System.nanoTime() - begun));
         readBack.expect(expected);
-        return outcome(result, readBack.confirm().isAsPlanned());
+        return outcome(attempt, readBack.confirm().isAsPlanned());
     }
 
     /// Returns a test for whether cautions announce that a listen address is cut off.
@@ -181,7 +179,8 @@ public record MaintenancePlan(Plan plan, StockCommands commands, String domain, 
     ///
     /// @param confirmed false if the read-back has found a problem; nothing is then called as
     ///   planned
-    Outcome outcome(PlanResult result, boolean confirmed) {
+    Outcome outcome(MaintenanceAttempt attempt, boolean confirmed) {
+        var result = attempt.result();
         var states = new HashMap<Object, State>();
         for (var one : result.instances()) {
             boolean doubtful = !confirmed && one.verdict() == InstanceResult.Verdict.AS_PLANNED;
@@ -190,7 +189,7 @@ public record MaintenancePlan(Plan plan, StockCommands commands, String domain, 
         var remarks =
                 result.isDone()
                         ? List.of(OutcomeTexts.completed(result, confirmed && result.isAsPlanned()))
-                        : OutcomeTexts.of(result);
+                        : OutcomeTexts.of(result, attempt.headline());
         var stopped = result.leftStopped().stream().map(InstanceResult::instance).toList();
         return new Outcome(
                 result.isDone(),

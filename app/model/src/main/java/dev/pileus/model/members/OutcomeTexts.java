@@ -22,8 +22,7 @@ final class OutcomeTexts {
 
     private OutcomeTexts() {}
 
-    static List<Remark> of(PlanResult result) {
-        var headline = headline(result);
+    static List<Remark> of(PlanResult result, Remark headline) {
         var more =
                 differences(result).stream()
                         .filter(one -> !one.sentences().equals(headline.detail()));

@@ -1,7 +1,6 @@
 package dev.pileus.model.members;
 
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.actions.MaintenanceRun;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.change.VolumeTransfer;
@@ -42,14 +41,14 @@ final class RemovalTasks {
                             ExpectedMaintenance.of(plan, () -> Duration.ZERO, announced).stream()
                                     .filter(ExpectedInstance.class::isInstance)
                                     .toList());
-            var result = new MaintenanceRun(server).carryOut(plan);
-            var headline = OutcomeTexts.headline(result);
+            var attempt = MaintenanceAttempt.run(server, plan);
+            var result = attempt.result();
             boolean safe =
                     result.isDone()
                             && result.isChecked()
                             && result.handled() == result.instances().size();
             if (!safe) {
-                throw new FailedException(headline.sentences());
+                throw new FailedException(attempt.headline().sentences());
             }
             readBack.expect(expected);
             // The instances can still return to the member, which its removal would prevent.

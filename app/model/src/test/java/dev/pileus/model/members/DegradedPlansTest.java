@@ -309,7 +309,7 @@ class DegradedPlansTest {
         var found = new InstanceResult(new InstanceKey("default", "web"), verdict, "m3", true);
 
         var headline =
-                OutcomeTexts.of(new PlanResult(plan, new Ending.Done(), List.of(found))).getFirst();
+                OutcomeTexts.headline(new PlanResult(plan, new Ending.Done(), List.of(found)));
 
         assertThat(headline.tone()).isEqualTo(tone);
         assertThat(ENGLISH.text(headline.sentences())).contains(words);
@@ -319,7 +319,8 @@ class DegradedPlansTest {
     void doesNotCallAnUncheckedResultEmpty() {
         var plan = evacuation(three().running("m1", "web"), "m1").plan();
 
-        assertThat(text(OutcomeTexts.of(new PlanResult(plan, new Ending.Done(), List.of()))))
+        var unread = new PlanResult(plan, new Ending.Done(), List.of());
+        assertThat(text(OutcomeTexts.of(unread, OutcomeTexts.headline(unread))))
                 .contains("could not be checked")
                 .doesNotContain("no instances");
     }

@@ -13,9 +13,13 @@ import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /// The requests that move one instance to another member. They throw as a [Task] does.
 public record Relocation(InstanceKey instance, String target, int secondsToStop) {
+    /// Receives why an evacuation's own move has failed, which its released result has in English.
+    public static final ScopedValue<Consumer<Phrase>> FAILURE = ScopedValue.newInstance();
+
     private static final Duration TIMEOUT = Duration.ofHours(6);
 
     /// Stops, moves and starts the instance. It is started again even if the move fails.
