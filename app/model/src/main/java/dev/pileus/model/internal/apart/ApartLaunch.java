@@ -10,7 +10,6 @@ import dev.pileus.model.internal.state.ApartRules;
 import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.internal.state.PlacementGroups;
 import dev.pileus.model.plan.SinglePlacement;
-import dev.pileus.model.scriptlet.PlacementRequests;
 import dev.pileus.model.scriptlet.ScriptletSetup;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
@@ -21,6 +20,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -117,17 +117,22 @@ public record ApartLaunch(ClusterImage image, String project, NewInstance wanted
                 .targets();
     }
 
-    /// Returns the new instance with the keys of its original or of its profiles.
+    /// Returns the new instance with the keys of its original and of its profiles. A copy keeps the
+    /// names of its original's profiles, which mean those of its own project.
     private Instance replica(String member) {
-        var original = new InstanceKey(project, wanted.source().source());
-        var config =
-                new HashMap<>(
-                        image.instance(original)
-                                .map(Instance::expandedConfig)
-                                .or(() ->
-                                        PlacementRequests.ofNew(image, project, wanted)
-                                                .map(request -> request.instance().config()))
-                                .orElse(Map.of()));
+        var source = wanted.source();
+        var from = source.project().isEmpty() ? project : source.project();
+        var original = image.instance(new InstanceKey(from, source.source()));
+        var profiles =
+                Optional.ofNullable(wanted.profiles())
+                        .or(() -> original.map(Instance::profiles))
+                        .orElse(List.of("default"));
+        var home = image.definitions().home(project, "features.profiles");
+        var config = new HashMap<String, String>();
+        profiles.stream()
+                .flatMap(name -> image.definitions().profile(home, name).stream())
+                .forEach(profile -> config.putAll(profile.config()));
+        original.ifPresent(one -> config.putAll(one.config()));
         config.putAll(wanted.config());
         return ApartBreaks.replica(new InstanceKey(project, wanted.name()), member, config);
     }

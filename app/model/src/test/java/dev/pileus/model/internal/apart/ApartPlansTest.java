@@ -78,6 +78,17 @@ class ApartPlansTest {
     }
 
     @Test
+    void aCopyFromAnotherProjectHasTheKeyOfItsOriginalAndNotOfANamesake() {
+        scene.add(db("x", "m3").in("other")).add(Guest.running("a").on("m3").in("other"));
+
+        var replica = plan(create(InstanceSource.copy("x", "other"), "m1", Map.of()));
+        var plain = plan(create(InstanceSource.copy("a", "other"), "m1", Map.of()));
+
+        assertThat(said(replica.cautions())).isEqualTo(BESIDE_A);
+        assertThat(plain.cautions()).isEmpty();
+    }
+
+    @Test
     void aLaunchSkipsIneligibleMembersAndWarnsIfNoneKeepsTheRule() {
         scene.scheduler("m2", "manual");
         assertThat(target(launch("", DB))).isEqualTo("m3");
