@@ -3,23 +3,14 @@ package dev.pileus.model.actions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Instance;
-import dev.pileus.api.Product;
 import dev.pileus.model.actions.PlanResult.Ending;
-import dev.pileus.model.change.Consent;
-import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.StepPlan.Task;
-import dev.pileus.model.connections.ConnectionMark;
 import dev.pileus.model.internal.state.ApartRules;
-import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.plan.EvacuationMode;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
-import dev.pileus.model.plan.StockCommands;
-import dev.pileus.model.text.Language;
-import dev.pileus.model.text.Messages;
-import java.time.Clock;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -81,23 +72,6 @@ class ReplicaMovesTest {
         assertThat(server.requests())
                 .anyMatch(one -> one.contains("\"start\""))
                 .noneMatch(one -> one.contains("db2") || one.contains("m1/state"));
-    }
-
-    @Test
-    void theOutcomeSaysInJapaneseWhyAMoveHasFailed() {
-        server.answers(DB1 + "/state", "{}").answers("POST " + DB1 + "@m2", "{}");
-        server.answers(DB1, db1("m2", MARK).replace("103", "102"));
-        var japanese = new Messages(Language.JAPANESE, Clock.systemUTC());
-        var change = new MaintenancePlan(plan, new StockCommands(Product.INCUS, ""));
-
-        try (var client = server.client()) {
-            var outcome =
-                    new PlanRunner(client, () -> ConnectionMark.NONE)
-                            .run(change, Consent.to(change), PROGRESS);
-
-            assertThat(japanese.text(outcome.remarks().getFirst().detail()))
-                    .startsWith("移動後の db1 の準備ができていない");
-        }
     }
 
     private static String db1(String member, String config) {

@@ -1,0 +1,37 @@
+package dev.pileus.model.members;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.model.actions.Script;
+import dev.pileus.model.internal.state.ApartRules;
+import dev.pileus.model.plan.EvacuationMode;
+import dev.pileus.model.plan.EvacuationPlan;
+import dev.pileus.model.plan.Guest;
+import dev.pileus.model.plan.Scene;
+import dev.pileus.model.plan.Software;
+import dev.pileus.model.text.Language;
+import dev.pileus.model.text.Messages;
+import java.time.Clock;
+import org.junit.jupiter.api.Test;
+
+class MaintenanceAttemptTest {
+    @Test
+    void translatesWhyAnOwnMoveHasFailed() throws Exception {
+        var image =
+                Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3")
+                        .add(Guest.running("db1").with(ApartRules.KEY, "db"))
+                        .add(Guest.running("db2").with(ApartRules.KEY, "db"))
+                        .image();
+        try (var server = Script.start();
+                var client = server.client()) {
+            server.answers("/1.0/instances/db1", "{\"status_code\":102,\"location\":\"m2\"}");
+
+            var attempt =
+                    MaintenanceAttempt.run(
+                            client, EvacuationPlan.of(image, "m1", EvacuationMode.AUTOMATIC));
+
+            var japanese = new Messages(Language.JAPANESE, Clock.systemUTC());
+            assertThat(japanese.text(attempt.headline().detail())).startsWith("移動後の db1 の準備");
+        }
+    }
+}
