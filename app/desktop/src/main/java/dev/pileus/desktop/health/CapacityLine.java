@@ -1,35 +1,25 @@
 package dev.pileus.desktop.health;
 
-import dev.pileus.api.StoragePool;
 import dev.pileus.model.health.Headroom;
 import dev.pileus.model.health.internal.CapacityRow;
+import dev.pileus.model.internal.ties.RootDisks;
 import dev.pileus.model.plan.Quorum;
-import dev.pileus.model.server.Capabilities;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.HashMap;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /// A row of the capacity table, which tells an evacuation from a failure.
 ///
 /// @param stranded the number of instances whose root disk is not on shared storage
 record CapacityLine(CapacityRow row, int stranded) {
     static List<CapacityLine> of(List<CapacityRow> rows, ClusterImage image) {
-        var capabilities = Capabilities.of(image.server());
-        var shared =
-                image.definitions().pools().stream()
-                        .filter(capabilities::isShared)
-                        .map(StoragePool::name)
-                        .collect(Collectors.toSet());
+        var shared = RootDisks.shared(image);
         var local = new HashMap<String, Integer>();
         for (var instance : image.instances()) {
-            if (instance.expandedDevices().values().stream()
-                    .noneMatch(disk ->
-                            "/".equals(disk.get("path"))
-                                    && shared.contains(disk.getOrDefault("pool", "")))) {
+            if (!shared.test(instance)) {
                 local.merge(instance.location(), 1, Integer::sum);
             }
         }

@@ -90,13 +90,6 @@ record ActionRule(
                 && instance.expandedDevices().values().stream().anyMatch(ActionRule::hasNoPool);
     }
 
-    boolean hasSharedRoot(Instance instance) {
-        return instance.expandedDevices().values().stream()
-                .filter(device -> text(device, "path").equals("/"))
-                .flatMap(root -> definitions.pool(text(root, "pool")).stream())
-                .anyMatch(capabilities::isShared);
-    }
-
     private static boolean decidesByDevices(Instance instance) {
         var setting = instance.setting(Instance.EVACUATE);
         return setting.isEmpty() || setting.equals(AUTO);

@@ -3,6 +3,7 @@ package dev.pileus.model.plan;
 import dev.pileus.api.Image;
 import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
+import dev.pileus.model.internal.ties.RootDisks;
 import dev.pileus.model.plan.internal.ServiceDoubts;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
@@ -132,20 +133,13 @@ public record FailureImpact(
                 after,
                 up,
                 there.size() - up.size(),
-                countShared(there, image),
+                (int) there.stream().filter(RootDisks.shared(image)).count(),
                 image.definitions().images().stream()
                         .filter(one -> isOnlyOn(members, image.definitions().holders(one)))
                         .toList(),
                 image.definitions().tellsHolders(),
                 healing(image),
                 doubts);
-    }
-
-    private static int countShared(List<Instance> instances, ClusterImage image) {
-        var rule = new ActionRule(image);
-        return image.definitions().pools().stream().anyMatch(rule.capabilities()::isShared)
-                ? (int) instances.stream().filter(rule::hasSharedRoot).count()
-                : 0;
     }
 
     /// Returns the number of instances on the failing members.

@@ -4,6 +4,7 @@ import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
 import dev.pileus.api.NewInstance;
+import dev.pileus.model.internal.ties.RootDisks;
 import dev.pileus.model.scriptlet.ScriptletSetup;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
@@ -40,7 +41,7 @@ public final class InstancePrediction {
     /// shared storage, so that only its database record has to change.
     public boolean canBeRescued(Instance instance) {
         return image.member(instance.location()).filter(MemberImage::isSilent).isPresent()
-                && evacuation.hasSharedRoot(instance);
+                && RootDisks.shared(image).test(instance);
     }
 
     /// Returns whether an instance has a device that exists only on its member, whatever its

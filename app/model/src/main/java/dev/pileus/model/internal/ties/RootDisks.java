@@ -1,0 +1,25 @@
+package dev.pileus.model.internal.ties;
+
+import dev.pileus.api.Instance;
+import dev.pileus.api.StoragePool;
+import dev.pileus.model.store.ClusterImage;
+import java.util.function.Predicate;
+
+/// Tells which instances outlive their member.
+public final class RootDisks {
+    private RootDisks() {}
+
+    /// Returns a test for whether an instance's root disk is on shared storage.
+    public static Predicate<Instance> shared(ClusterImage image) {
+        var pools =
+                image.definitions().pools().stream()
+                        .filter(image.capabilities()::isShared)
+                        .map(StoragePool::name)
+                        .toList();
+        return instance ->
+                !pools.isEmpty()
+                        && instance.expandedDevices().values().stream()
+                                .filter(disk -> "/".equals(disk.get("path")))
+                                .anyMatch(root -> pools.contains(root.getOrDefault("pool", "")));
+    }
+}
