@@ -3,6 +3,7 @@ package dev.pileus.desktop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Instance;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.model.internal.state.ApartRules;
 import dev.pileus.model.placement.ScriptletExample;
 import dev.pileus.model.scriptlet.ScriptletSetup;
@@ -14,6 +15,7 @@ import dev.pileus.testkit.RealIncus;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import javafx.scene.control.Button;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -107,6 +109,45 @@ class KeepApartIT {
         }
 
         assertThat(cluster.client("config", "get", "twin", ApartRules.KEY).strip()).isEqualTo("db");
+    }
+
+    @Test
+    void balanceOnTheMapWarnsOfAnUnreadyReplicaAndMendsTheRule(IncusCluster cluster)
+            throws Exception {
+        var unready = "user.pileus.readiness.command=false";
+        for (var name : List.of("db-1", "db-2")) {
+            cluster.launch(name, "m1", "-c", DB, "-c", unready, "-c", "limits.memory=64MiB");
+        }
+        try (var window = LiveConsole.on(cluster, settings, KeepApartIT::hasFigures)) {
+            window.click("#map-balance");
+            window.awaitShown("the proposal", () -> FxThread.ask(() -> review(window)));
+            window.awaitSaid("No other replica of db is known to be ready");
+            window.photograph("balance-plan");
+            window.click("#plan-run");
+            window.awaitNotice("1 instance has moved");
+            window.photograph("balance-done");
+        }
+
+        assertThat(cluster.client("list", "db", "-c", "Ls", "-f", "csv").lines())
+                .hasSize(2)
+                .doesNotHaveDuplicates()
+                .allMatch(line -> line.endsWith("RUNNING"));
+    }
+
+    /// Presses Review plan, or proposes again if the host's memory in use has drifted meanwhile.
+    private static boolean review(LiveConsole window) {
+        var review = (Button) window.scene().lookup("#balance-review");
+        var again = (Button) window.scene().lookup("#balance-again");
+        boolean proposed = review.isVisible();
+        if (proposed || again.isVisible()) {
+            (proposed ? review : again).fire();
+        }
+        return proposed;
+    }
+
+    private static boolean hasFigures(ClusterImage image) {
+        return image.pending().isEmpty()
+                && image.members().stream().allMatch(one -> one.load().isPresent());
     }
 
     @Test

@@ -3,9 +3,19 @@ package dev.pileus.model.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Instance;
+import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Operation;
+import dev.pileus.model.internal.balance.BalanceLimits;
+import dev.pileus.model.internal.balance.BalanceProposal;
+import dev.pileus.model.internal.balance.Balancer;
+import dev.pileus.model.internal.maintenance.ReplicaReadiness;
+import dev.pileus.model.internal.planning.PlanFacts;
+import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.internal.readback.ResultReport;
+import dev.pileus.model.internal.state.ApartRules;
+import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.plan.EvacuationMode;
+import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Peers;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
@@ -15,44 +25,78 @@ import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealIncus;
 import dev.pileus.testkit.RealLxd;
 import dev.pileus.testkit.RealPileus;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Evacuates the replicas on one member, and restores it with the stock client.
 class ReplicaEvacuationIT {
     private static final String RULE = "user.pileus.apart=db";
+    private static final String READINESS = "user.pileus.readiness.command=";
     private static final MemberRequest.Evacuate EVACUATE =
             new MemberRequest.Evacuate("m1", EvacuationMode.AUTOMATIC);
 
     @Test
     @RealIncus
     void onIncus(@OwnCluster IncusCluster cluster) throws InterruptedException {
-        evacuateAndRestore(cluster);
+        evacuateAndRestore(cluster, RULE);
     }
 
+    /// Uses a placement group where LXD has them.
     @Test
     @RealLxd
     void onLxd(@OwnCluster({"m1", "m2", "m3"}) LxdCluster cluster) throws InterruptedException {
-        evacuateAndRestore(cluster);
+        boolean groups = cluster.hasExtension("instance_placement_groups");
+        if (groups) {
+            cluster.client("placement-group", "create", "db", "policy=spread", "rigor=permissive");
+        }
+        evacuateAndRestore(cluster, groups ? "placement.group=db" : RULE);
     }
 
     @Test
     @RealPileus
     void onPileus(@OwnCluster PileusCluster cluster) throws InterruptedException {
-        evacuateAndRestore(cluster);
+        evacuateAndRestore(cluster, RULE);
     }
 
-    private static void evacuateAndRestore(RealCluster cluster) throws InterruptedException {
-        cluster.launch(
-                "db1",
-                "m1",
-                "-c",
-                RULE,
-                "-c",
-                "user.pileus.readiness.command=false",
-                "-c",
-                "user.pileus.readiness.timeout=1");
-        cluster.launch("db2", "m1", "-c", RULE, "-c", "user.pileus.readiness.command=true");
-        cluster.launch("db3", "m1", "-c", RULE);
+    @Test
+    @RealIncus
+    void plansCountNoReplicaOnADeadMember(@OwnCluster IncusCluster cluster)
+            throws InterruptedException {
+        for (var name : List.of("db1", "db2", "db3")) {
+            cluster.launch(name, name.equals("db3") ? "m3" : "m1", "-c", RULE, "-c", "limits.memory=64MiB");
+        }
+        cluster.killDaemon("m3");
+        cluster.awaitStatus("m3", MemberStatus.OFFLINE);
+        try (var console = new LiveRequests(Peers.overSocket(cluster, "m1"))) {
+            var image =
+                    console.awaitImage(now ->
+                            now.pending().isEmpty()
+                                    && now.member("m3").orElseThrow().isSilent()
+                                    && now.members().stream().filter(one -> one.load().isPresent()).count() >= 2);
+            var stopping = console.plan(new MemberRequest.Evacuate("m1", EvacuationMode.STOP));
+            var moving = console.plan(EVACUATE);
+            var proposal = Balancer.propose(image, BalanceLimits.DEFAULT);
+            System.out.println("SAID " + LiveRequests.said(stopping.cautions()) + "\nSAID " + LiveRequests.said(moving.cautions()) + "\nSAID " + LiveRequests.said(moving.obstacles()) + "\nSAID " + PlanCase.ENGLISH.text(proposal.headline()) + PlanCase.ENGLISH.text(proposal.detail()));
+
+            assertThat(LiveRequests.said(stopping.cautions())).contains("db is interrupted");
+            assertThat(LiveRequests.said(moving.cautions()))
+                    .contains("db1 moves first, to m2", "may share m2")
+                    .doesNotContain("interrupted");
+            assertThat(proposal.moves()).extracting(BalanceProposal.Move::to).containsExactly("m2");
+            assertThat(PlanCase.ENGLISH.text(proposal.detail())).contains("m3");
+            console.run(proposal.request());
+        }
+    }
+
+    private static void evacuateAndRestore(RealCluster cluster, String rule)
+            throws InterruptedException {
+        var once = "user.pileus.readiness.timeout=1";
+        cluster.launch("db1", "m1", "-c", rule, "-c", READINESS + "false", "-c", once);
+        cluster.launch("db2", "m1", "-c", rule, "-c", READINESS + "true");
+        cluster.launch("db3", "m1", "-c", rule);
         try (var console = new LiveRequests(Peers.overSocket(cluster, "m1"))) {
             awaitRunning(console, "m1");
             var halted = console.attempt(console.plan(EVACUATE));
@@ -66,6 +110,9 @@ class ReplicaEvacuationIT {
             cluster.launch("other", "m3");
             console.awaitImage(image -> image.instances().size() == 4);
             awaitRunning(console, "m2");
+            assertThat(cautionsOfMove(console, "db2", "db3")).contains("is known to be ready");
+            assertThat(cautionsOfMove(console, "db3")).doesNotContain("interrupt");
+            awaitRunning(console, "m2");
             var evacuated = console.run(EVACUATE);
             assertThat(ResultReport.in(evacuated.remarks()).orElseThrow().isAsPlanned()).isTrue();
             assertThat(instances(cluster))
@@ -76,10 +123,21 @@ class ReplicaEvacuationIT {
         assertThat(cluster.client("config", "get", "db2", Instance.EVACUATE_ORIGIN)).isEmpty();
     }
 
+    /// Plans a move to m3 with the answers of the readiness commands.
+    private static String cautionsOfMove(LiveRequests console, String... names) {
+        var keys = Stream.of(names).map(name -> new InstanceKey("default", name)).toList();
+        var image = console.image();
+        var need = new ReplicaReadiness(Set.copyOf(keys));
+        var facts = PlanFacts.of(image, "").with(need, Optional.of(need.ask(console.client, image)));
+        var request = Requests.of(new InstanceRequest.Move(keys, "m3"));
+        return LiveRequests.said(Planner.plan(request, facts).cautions());
+    }
+
     private static void awaitRunning(LiveRequests console, String firstOn) {
         console.awaitImage(image ->
                 image.instancesOn(firstOn).stream().anyMatch(one -> one.name().equals("db1"))
                         && image.instances().stream().allMatch(Instance::isRunning)
+                        && !ApartRules.of(image).replicas().isEmpty()
                         && image.operations().stream()
                                 .allMatch(one ->
                                         one.isFinished()
