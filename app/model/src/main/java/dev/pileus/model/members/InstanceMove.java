@@ -246,7 +246,8 @@ public record InstanceMove(
                 moves.isEmpty()
                         ? undone.stream().map(Move::from)
                         : moves.stream().map(Move::target);
-        return of(image, moves, targets.distinct().toList(), commands, undone).cautioned(ReplicaReadiness.inform(PlanFacts.of(image, "")));
+        return of(image, moves, targets.distinct().toList(), commands, undone)
+                .cautioned(ReplicaReadiness.inform(PlanFacts.of(image, "")));
     }
 
     private static InstanceMove of(

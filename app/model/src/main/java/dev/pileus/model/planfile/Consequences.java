@@ -137,7 +137,9 @@ final class Consequences {
 
     /// Omits that replicas were not asked: `pileus plan` cannot ask them, and `pileus apply` does.
     private static Stream<Remark> warnings(PlannedChange plan, PlanSheet sheet) {
-        return Stream.of(sheet.remarks(), plan.obstacles(), plan.cautions()).flatMap(List::stream).filter(one -> !ReplicaStops.isUnasked(one));
+        return Stream.of(sheet.remarks(), plan.obstacles(), plan.cautions())
+                .flatMap(List::stream)
+                .filter(one -> !ReplicaStops.isUnasked(one));
     }
 
     private static Consequence remark(Remark remark, Messages messages) {

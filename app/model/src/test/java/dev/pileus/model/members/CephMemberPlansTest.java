@@ -266,7 +266,9 @@ class CephMemberPlansTest {
                         .draft(scene.image(), CONTEXT);
         var result = new PlanResult(plan.plan(), new PlanResult.Ending.Done(), List.of());
 
-        var remarks = plan.outcome(new MaintenanceAttempt(result, OutcomeTexts.headline(result)), true).remarks();
+        var remarks =
+                plan.outcome(new MaintenanceAttempt(result, OutcomeTexts.headline(result)), true)
+                        .remarks();
 
         assertThat(texts(plan.sheet(ENGLISH).verdicts())).contains("Ceph was not asked");
         assertThat(remarks).extracting(Remark::tone).containsExactly(Tone.CAUTION);

@@ -157,10 +157,15 @@ class ReplicaEvacuationTest {
 
     @Test
     void laterPlansNameAReplicaThatAnInterruptedMoveHasLeftStopped() {
-        scene.add(replica("db1", "m2").status(StatusCode.STOPPED).with(Instance.EVACUATE_ORIGIN, "m1"))
+        scene.add(
+                        replica("db1", "m2")
+                                .status(StatusCode.STOPPED)
+                                .with(Instance.EVACUATE_ORIGIN, "m1"))
                 .add(replica("db2", "m3").status(StatusCode.STOPPED))
                 .add(replica("db3", "m3"));
-        assertThat(cautions(plan())).contains("The replica db1 is stopped, on m2.").doesNotContain("db2");
+        assertThat(cautions(plan()))
+                .contains("The replica db1 is stopped, on m2.")
+                .doesNotContain("db2");
 
         scene.status("Evacuated", "m1");
         assertThat(cautions(restore())).contains("The replica db1 is stopped, on m2.");

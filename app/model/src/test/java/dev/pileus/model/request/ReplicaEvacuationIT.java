@@ -66,7 +66,13 @@ class ReplicaEvacuationIT {
     void plansCountNoReplicaOnADeadMember(@OwnCluster IncusCluster cluster)
             throws InterruptedException {
         for (var name : List.of("db1", "db2", "db3")) {
-            cluster.launch(name, name.equals("db3") ? "m3" : "m1", "-c", RULE, "-c", "limits.memory=64MiB");
+            cluster.launch(
+                    name,
+                    name.equals("db3") ? "m3" : "m1",
+                    "-c",
+                    RULE,
+                    "-c",
+                    "limits.memory=64MiB");
         }
         cluster.killDaemon("m3");
         cluster.awaitStatus("m3", MemberStatus.OFFLINE);
@@ -75,11 +81,23 @@ class ReplicaEvacuationIT {
                     console.awaitImage(now ->
                             now.pending().isEmpty()
                                     && now.member("m3").orElseThrow().isSilent()
-                                    && now.members().stream().filter(one -> one.load().isPresent()).count() >= 2);
+                                    && now.members().stream()
+                                                    .filter(one -> one.load().isPresent())
+                                                    .count()
+                                            >= 2);
             var stopping = console.plan(new MemberRequest.Evacuate("m1", EvacuationMode.STOP));
             var moving = console.plan(EVACUATE);
             var proposal = Balancer.propose(image, BalanceLimits.DEFAULT);
-            System.out.println("SAID " + LiveRequests.said(stopping.cautions()) + "\nSAID " + LiveRequests.said(moving.cautions()) + "\nSAID " + LiveRequests.said(moving.obstacles()) + "\nSAID " + PlanCase.ENGLISH.text(proposal.headline()) + PlanCase.ENGLISH.text(proposal.detail()));
+            System.out.println(
+                    "SAID "
+                            + LiveRequests.said(stopping.cautions())
+                            + "\nSAID "
+                            + LiveRequests.said(moving.cautions())
+                            + "\nSAID "
+                            + LiveRequests.said(moving.obstacles())
+                            + "\nSAID "
+                            + PlanCase.ENGLISH.text(proposal.headline())
+                            + PlanCase.ENGLISH.text(proposal.detail()));
 
             assertThat(LiveRequests.said(stopping.cautions())).contains("db is interrupted");
             assertThat(LiveRequests.said(moving.cautions()))
@@ -128,7 +146,8 @@ class ReplicaEvacuationIT {
         var keys = Stream.of(names).map(name -> new InstanceKey("default", name)).toList();
         var image = console.image();
         var need = new ReplicaReadiness(Set.copyOf(keys));
-        var facts = PlanFacts.of(image, "").with(need, Optional.of(need.ask(console.client, image)));
+        var facts =
+                PlanFacts.of(image, "").with(need, Optional.of(need.ask(console.client, image)));
         var request = Requests.of(new InstanceRequest.Move(keys, "m3"));
         return LiveRequests.said(Planner.plan(request, facts).cautions());
     }

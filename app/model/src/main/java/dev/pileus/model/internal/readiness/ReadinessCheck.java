@@ -79,7 +79,9 @@ public record ReadinessCheck(String command, Duration limit, Optional<Phrase> fa
 
     /// Returns whether a single attempt succeeds before the deadline.
     public boolean passes(ServerApi api, InstanceKey key, Deadline end) {
-        return fault.isEmpty() && !end.passed() && attempt(api, key, end::passed).reason().isEmpty();
+        return fault.isEmpty()
+                && !end.passed()
+                && attempt(api, key, end::passed).reason().isEmpty();
     }
 
     private Result attempt(ServerApi api, InstanceKey key, BooleanSupplier stopped) {

@@ -52,7 +52,8 @@ final class Needs {
             case MemberRequest.Remove(var member) when Quorum.of(image).holds() ->
                     Stream.concat(
                                     Stream.of(new CephCheck(member), new AllVolumes()),
-                                    ReplicaReadiness.of(image.instancesOn(member).stream()).stream())
+                                    ReplicaReadiness.of(image.instancesOn(member).stream())
+                                            .stream())
                             .toList();
             case MemberRequest.Evacuate(var member, _) when Quorum.of(image).holds() ->
                     ReplicaReadiness.of(image.instancesOn(member).stream());

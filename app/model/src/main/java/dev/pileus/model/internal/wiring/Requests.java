@@ -100,7 +100,8 @@ public final class Requests {
         public PlannedChange draft(PlanFacts facts) {
             var context = Contexts.of(facts);
             if (request instanceof ChangeRequest known) {
-                boolean stops = known instanceof MemberRequest || known instanceof InstanceRequest.Move;
+                boolean stops =
+                        known instanceof MemberRequest || known instanceof InstanceRequest.Move;
                 var image = stops ? ReplicaReadiness.inform(facts) : facts.image();
                 return Drafts.of(known, isReviewed, image, context);
             }

@@ -55,7 +55,7 @@ public record BalanceRequest(List<Move> moves) implements PlanRequest {
     @Override
     public List<Need<?>> needs(ClusterImage image) {
         return ReplicaReadiness.of(
- moves.stream().flatMap(one -> image.instance(one.instance).stream()));
+                moves.stream().flatMap(one -> image.instance(one.instance).stream()));
     }
 
     @Override

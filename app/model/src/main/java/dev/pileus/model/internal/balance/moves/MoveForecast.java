@@ -112,7 +112,8 @@ public final class MoveForecast {
             return refused("balance.obstacle.pool", move);
         }
         boolean interrupts =
-                cautions.stream().anyMatch(one -> says(one, "replicas.") && !ReplicaStops.isUnasked(one));
+                cautions.stream()
+                        .anyMatch(one -> says(one, "replicas.") && !ReplicaStops.isUnasked(one));
         return new Result(plan.steps(), obstacles, cautions, instance.isUp(), interrupts);
     }
 

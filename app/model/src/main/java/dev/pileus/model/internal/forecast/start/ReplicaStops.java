@@ -24,8 +24,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The running replicas of one rule that a plan stops, if only for a restart. A
-/// rule with one known instance counts too: servers list those of a dead member without their keys.
+/// The running replicas of one rule that a plan stops, if only for a restart. A rule with one known
+/// instance counts too: servers list those of a dead member without their keys.
 ///
 /// @param serving the replicas that run meanwhile. If the plan moves one first and awaits it, they
 ///   include those that stop after it
@@ -130,7 +130,10 @@ public record ReplicaStops(Rule rule, List<InstanceKey> stopping, List<Instance>
                 .filter(one -> !one.volatileKey(Instance.LAST_POWER).equals("RUNNING"))
                 .map(one ->
                         StartRisk.ofReplicas(
-                                LEFT_STOPPED, member, List.of(InstanceKey.of(one)), List.of(one.location())));
+                                LEFT_STOPPED,
+                                member,
+                                List.of(InstanceKey.of(one)),
+                                List.of(one.location())));
     }
 
     /// Returns whether a risk says that an earlier evacuation may have left a replica stopped.
