@@ -88,16 +88,6 @@ class ReplicaEvacuationIT {
             var stopping = console.plan(new MemberRequest.Evacuate("m1", EvacuationMode.STOP));
             var moving = console.plan(EVACUATE);
             var proposal = Balancer.propose(image, BalanceLimits.DEFAULT);
-            System.out.println(
-                    "SAID "
-                            + LiveRequests.said(stopping.cautions())
-                            + "\nSAID "
-                            + LiveRequests.said(moving.cautions())
-                            + "\nSAID "
-                            + LiveRequests.said(moving.obstacles())
-                            + "\nSAID "
-                            + PlanCase.ENGLISH.text(proposal.headline())
-                            + PlanCase.ENGLISH.text(proposal.detail()));
 
             assertThat(LiveRequests.said(stopping.cautions())).contains("db is interrupted");
             assertThat(LiveRequests.said(moving.cautions()))
