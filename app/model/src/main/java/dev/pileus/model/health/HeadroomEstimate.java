@@ -3,6 +3,7 @@ package dev.pileus.model.health;
 import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
 import dev.pileus.api.UpgradeWait;
+import dev.pileus.model.internal.forecast.Packing;
 import dev.pileus.model.internal.forecast.start.MemoryEstimate;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.EligibleMembers;
@@ -20,10 +21,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.ToLongFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -125,24 +125,19 @@ final class HeadroomEstimate {
         var all = targets(demands);
         long spare = room(all, leaving) - demands.values().stream().mapToLong(Demand::bytes).sum();
         long unplaced = 0;
-        var taken = new HashMap<String, Long>();
+        var packing = new Packing<String>(this::free);
         var homeless = new ArrayList<InstanceKey>();
         var unmeasured = new ArrayList<String>();
         for (var entry : demands.entrySet()) {
             var demand = entry.getValue();
             var own = targets(Map.of(entry.getKey(), demand));
-            // Limits the candidates to the members with the most free memory: one for each instance
-            // to place, plus one for each member that has been assigned instances already.
-            var candidates =
-                    own.members().stream()
-                            .filter(name -> !leaving.contains(name))
-                            .limit((long) demand.sizes.size() + taken.size())
-                            .toList();
-            if (candidates.isEmpty()) {
+            Predicate<String> stays = name -> !leaving.contains(name);
+            var first = own.members().stream().filter(stays).findFirst();
+            if (first.isEmpty()) {
                 demand.instances.forEach(one -> homeless.add(InstanceKey.of(one)));
             } else {
-                unplaced += pack(demand.sizes, candidates, taken);
-                long roomiest = free(candidates.getFirst());
+                unplaced += packing.place(demand.sizes, own.members().stream().filter(stays));
+                long roomiest = free(first.get());
                 if (demand.guessed.values().stream().anyMatch(bytes -> bytes > roomiest)) {
                     demand.instances.stream()
                             .filter(memory::isGuessed)
@@ -159,26 +154,6 @@ final class HeadroomEstimate {
         }
         var untold = all.untold().stream().filter(name -> !leaving.contains(name)).toList();
         return untold.isEmpty() ? new Headroom.Lacks(missing) : untold(untold);
-    }
-
-    /// Assigns each instance's memory size, largest first, to the member with the most free memory
-    /// left.
-    ///
-    /// @param taken the bytes assigned so far, by member; is updated
-    /// @return the bytes for which there was no room
-    private long pack(List<Long> sizes, List<String> members, Map<String, Long> taken) {
-        ToLongFunction<String> room = name -> free(name) - taken.getOrDefault(name, 0L);
-        var roomiest = new PriorityQueue<>(Comparator.comparingLong(room).reversed());
-        roomiest.addAll(members);
-        long unplaced = 0;
-        for (long size : sizes.stream().sorted(Comparator.reverseOrder()).toList()) {
-            var member = roomiest.remove();
-            long given = Math.min(size, room.applyAsLong(member));
-            taken.merge(member, given, Long::sum);
-            unplaced += size - given;
-            roomiest.add(member);
-        }
-        return unplaced;
     }
 
     private Targets targets(Map<EligibleMembers.Needs, Demand> demands) {

@@ -2,6 +2,7 @@ package dev.pileus.model.internal.balance;
 
 import dev.pileus.api.Instance;
 import dev.pileus.model.internal.balance.moves.MoveTerms;
+import dev.pileus.model.internal.forecast.Packing;
 import dev.pileus.model.internal.state.ApartRules;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
@@ -14,10 +15,8 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.ToLongFunction;
 
 /// The members and instances of a cluster as numbers that a move updates in constant time.
 final class Layout {
@@ -229,8 +228,7 @@ final class Layout {
         return wanted == 0;
     }
 
-    /// Returns the bytes that an evacuation finds no room for. Packs as `Headroom` does: instances
-    /// with the same needs together, the largest first, each on the member with the most room.
+    /// Returns the bytes that an evacuation finds no room for.
     static long lack(Host leaving, List<Host> roomiest) {
         var demands = new LinkedHashMap<BitSet, List<Long>>();
         leaving.items.stream()
@@ -238,27 +236,12 @@ final class Layout {
                 .forEach(item ->
                         demands.computeIfAbsent(item.targets, _ -> new ArrayList<>())
                                 .add(item.needed));
-        var taken = new HashMap<Host, Long>();
-        ToLongFunction<Host> room = host -> host.free() - taken.getOrDefault(host, 0L);
+        var packing = new Packing<Host>(Host::free);
         long lack = 0;
         for (var demand : demands.entrySet()) {
-            var candidates = new PriorityQueue<>(Comparator.comparingLong(room).reversed());
-            roomiest.stream()
-                    .filter(host -> host != leaving && demand.getKey().get(host.index))
-                    .limit((long) demand.getValue().size() + taken.size())
-                    .forEach(candidates::add);
-            for (long size :
-                    demand.getValue().stream().sorted(Comparator.reverseOrder()).toList()) {
-                var host = candidates.poll();
-                if (host == null) {
-                    lack += Math.max(1, size);
-                } else {
-                    long given = Math.min(size, room.applyAsLong(host));
-                    taken.merge(host, given, Long::sum);
-                    lack += size - given;
-                    candidates.add(host);
-                }
-            }
+            var targets =
+                    roomiest.stream().filter(host -> host != leaving && demand.getKey().get(host.index));
+            lack += packing.place(demand.getValue(), targets);
         }
         return lack;
     }
