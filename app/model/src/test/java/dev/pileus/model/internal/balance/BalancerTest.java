@@ -94,6 +94,15 @@ class BalancerTest {
     }
 
     @Test
+    void saysThatTheMemoryOfAMovedInstanceIsAGuess() {
+        var cluster =
+                new Sketch(64, 64)
+                        .add(replica(Guest.running("a"), "db"), replica(Guest.running("b"), "db"));
+
+        assertThat(text(propose(cluster))).containsPattern("The memory of [ab] is only a guess");
+    }
+
+    @Test
     void anUnreadPlacementGroupIsNotCalledBalanced() {
         var cluster =
                 new Sketch(64, 64)

@@ -93,6 +93,10 @@ public final class MoveTerms {
                         || image.capabilities().needsRestartToMigrateLive(instance));
     }
 
+    public boolean isGuessed(Instance instance) {
+        return memory.isGuessed(instance);
+    }
+
     /// Returns the bytes that a target must have free.
     public long needed(Instance instance) {
         return instance.isUp() ? memory.needed(instance) : 0;
