@@ -88,7 +88,8 @@ public final class Balancer {
         manner("balance.live", one -> one.move().live()).ifPresent(detail::add);
         manner("balance.restarts", one -> one.item().restarts).ifPresent(detail::add);
         manner("balance.stopped", one -> !one.item().instance.isUp()).ifPresent(detail::add);
-        manner("balance.guessed", one -> terms.isGuessed(one.item().instance)).ifPresent(detail::add);
+        manner("balance.guessed", one -> terms.isGuessed(one.item().instance))
+                .ifPresent(detail::add);
         var withoutRoom = withoutRoom(after);
         var left = unmended(ApartRules.of(after).breaks(), withoutRoom);
         detail.addAll(left);

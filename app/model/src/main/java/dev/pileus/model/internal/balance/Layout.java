@@ -240,7 +240,8 @@ final class Layout {
         long lack = 0;
         for (var demand : demands.entrySet()) {
             var targets =
-                    roomiest.stream().filter(host -> host != leaving && demand.getKey().get(host.index));
+                    roomiest.stream()
+                            .filter(host -> host != leaving && demand.getKey().get(host.index));
             lack += packing.place(demand.getValue(), targets);
         }
         return lack;
