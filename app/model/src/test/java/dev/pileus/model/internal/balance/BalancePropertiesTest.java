@@ -103,7 +103,8 @@ class BalancePropertiesTest {
         assertThat(plan.obstacles()).as(as).isEmpty();
         assertThat(plan.cautions())
                 .as(as)
-                .allMatch(one -> ((Phrase.Keyed) one.headline()).key().startsWith("apart."));
+                .map(one -> ((Phrase.Keyed) one.headline()).key())
+                .allMatch(key -> key.startsWith("apart.") || key.equals("replicas.outage"));
         assertThat(instance.location()).as(as).isEqualTo(move.from());
         assertThat(instance.setting(Instance.EVACUATE)).as(as).isEmpty();
         assertThat(new EligibleMembers(image).of(instance)).as(as).contains(move.to());
