@@ -42,6 +42,8 @@ final class PlainController {
     void initialize() {
         lines = new Facts(facts, messages);
         offers = new ActionButtons(actions, messages, buttons, more, note);
+        // A third button would cut the titles of all three.
+        offers.keepInMenu(action -> action.id().equals("pool.delete"));
     }
 
     void show(PlainPage page) {
