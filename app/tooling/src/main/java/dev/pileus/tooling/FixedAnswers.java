@@ -30,6 +30,9 @@ final class FixedAnswers {
     /// Matches JSON timestamps, except those in the years 1 and 1970, which mean "never".
     private static final Pattern TIMESTAMP = Pattern.compile("\"2\\d{3}-\\d\\d-\\d\\dT[^\"]+\"");
 
+    /// The state directory of an installed engine, which is shown in place of the sandbox's.
+    static final String STATE = "/var/lib/pileus/engine";
+
     private static final long GIB = 1L << 30;
     private static final Map<String, Long> DISK = Map.of("used", 62 * GIB, "total", 400 * GIB);
     private static final Map<String, Object> POOL = Map.of("space", DISK, "inodes", Map.of());
@@ -78,6 +81,7 @@ final class FixedAnswers {
     /// ones.
     String rewrite(String target, String json) {
         var text = TIMESTAMP.matcher(json).replaceAll("\"" + TIME + "\"");
+        text = text.replaceAll("/tmp/pileus-tour/m\\d", STATE);
         for (var image : fingerprints.entrySet()) {
             text = text.replace(image.getKey(), image.getValue());
         }

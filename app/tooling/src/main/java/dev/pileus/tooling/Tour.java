@@ -61,8 +61,12 @@ public final class Tour {
     /// The number of frames to wait until a small change, such as another theme, is drawn.
     private static final int DRESSING = 10;
 
+    /// The window's height in pixels for the drag, which keeps the tray near the cards.
+    private static final double DRAG_HEIGHT = 700;
+
     private final Shell shell;
     private final Scene scene;
+    private final double height;
     private final Path folder;
     private final Runnable finished;
     private final Deque<Step> steps = new ArrayDeque<>();
@@ -70,6 +74,7 @@ public final class Tour {
     private Tour(ConsoleDriver.Session session, Path folder) {
         this.shell = session.shell();
         this.scene = session.scene();
+        this.height = scene.getWindow().getHeight();
         this.folder = folder;
         this.finished = session.finished();
     }
@@ -201,7 +206,9 @@ public final class Tour {
         cancelDrag();
         shell.look().show(Theme.LIGHT); // a dragged card keeps the theme in which it was picked up
         shell.views().show(shot.view());
-        if (shot.selected() instanceof Entity.Console || shot.name().equals("drag")) {
+        boolean drags = shot.name().equals("drag");
+        scene.getWindow().setHeight(drags ? DRAG_HEIGHT : height);
+        if (drags || shot.selected() instanceof Entity.Console) {
             shell.selection().clear();
         } else {
             shell.selection().select(shot.selected());

@@ -125,7 +125,9 @@ record TourShot(
                     new TourShot("settings", View.Place.SETTINGS),
                     new TourShot("certificate", View.Place.CERTIFICATES)
                             .doing("cluster.certificate"),
-                    new TourShot("repair", View.Place.MAP).doing("cluster.repair"));
+                    new TourShot("repair", View.Place.MAP)
+                            .doing("cluster.repair")
+                            .typing(Map.of("#repair-directory", FixedAnswers.STATE)));
 
     TourShot(String name, View.Place view) {
         this(name, view, new Entity.Console(), "", "", Map.of(), List.of());
