@@ -155,8 +155,8 @@ final class UsageChart {
             label(whyEmpty, "quiet-text", x(0) + 8, y(0.6), x(1) - x(0) - 16, Pos.CENTER)
                     .setWrapText(true);
         } else {
-            label(amount(shown.top()), "usage-scale", 0, y(1), SCALE - 6, Pos.CENTER_RIGHT);
-            label("0", "usage-scale", 0, y(0) - 14, SCALE - 6, Pos.CENTER_RIGHT);
+            label(amount(shown.top()), "load-scale", 0, y(1), SCALE - 6, Pos.CENTER_RIGHT);
+            label("0", "load-scale", 0, y(0) - 14, SCALE - 6, Pos.CENTER_RIGHT);
         }
         if (plots(Figure.CPU) || !shown.lines().isEmpty()) {
             drawMarks(shown);
@@ -185,7 +185,7 @@ final class UsageChart {
             if (left + TIME <= x(1)) {
                 label(
                         format.format(at.atZone(zone)),
-                        "usage-scale",
+                        "load-scale",
                         left,
                         y(0) + 3,
                         TIME,
@@ -241,7 +241,7 @@ final class UsageChart {
         if (points.size() == 1) { // a line without length is not drawn
             line.getPoints().addAll(x(points.getFirst().x()) - 1, y(points.getFirst().y()));
         }
-        line.getStyleClass().add("usage-line");
+        line.getStyleClass().add("load-line");
         ToneStyle.paint(line, colour);
         plot.getChildren().add(line);
     }

@@ -24,6 +24,7 @@ import dev.pileus.model.store.MemberImage.MemberLoad;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -34,12 +35,15 @@ import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.ProgressBar;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /// Controls the inspector page of a member: its status, properties, load, and whether it is safe to
 /// reboot.
 final class MemberController {
+    private static final Duration NEARLY_AN_HOUR = Duration.ofMinutes(58);
+
     private final Messages messages;
     private final Actions actions;
     private final LatestTask<ClusterImage, MemberVerdict> verdicts;
@@ -56,6 +60,7 @@ final class MemberController {
     @FXML private Label loadTitle;
     @FXML private Label loadNow;
     @FXML private ProgressBar loadBar;
+    @FXML private Pane chart;
     @FXML private VBox reboot;
     @FXML private Label rebootAnswer;
     @FXML private Label rebootGrounds;
@@ -68,6 +73,7 @@ final class MemberController {
 
     private Facts lines;
     private VerdictPane services;
+    private LoadChart curve;
     private ActionButtons offers;
 
     MemberController(
@@ -87,6 +93,7 @@ final class MemberController {
     @FXML
     void initialize() {
         lines = new Facts(facts, messages);
+        curve = new LoadChart(chart, loadBar, messages);
         offers = new ActionButtons(actions, messages, buttons, more, note);
         services = new VerdictPane(rebootRows, messages, actions);
         reboot.setVisible(false);
@@ -140,13 +147,16 @@ final class MemberController {
 
     private void showLoad(MemberImage member) {
         var history = member.loadHistory();
-        double latest = history.isEmpty() ? 0 : history.getLast().load();
-        loadBar.setProgress(Math.clamp(latest, 0, 1));
-        ToneStyle.paint(loadBar, latest > 1 ? Tone.DANGER : Tone.ACCENT);
-        loadTitle.setText(
-                latest > 1
-                        ? messages.text("inspector.load.over", messages.quantities().share(latest))
-                        : messages.text("inspector.load"));
+        var now = messages.moments().now();
+        curve.show(history, now);
+        if (!history.isEmpty()) {
+            var since = history.getFirst().at();
+            boolean whole = !since.isAfter(now.minus(NEARLY_AN_HOUR));
+            loadTitle.setText(
+                    whole
+                            ? messages.text("inspector.load")
+                            : messages.text(Phrase.of("inspector.load.since", since)));
+        }
         loadNow.setText(
                 member.load()
                         .filter(known -> known.load().isPresent())

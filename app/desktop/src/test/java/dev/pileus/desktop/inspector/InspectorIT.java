@@ -54,7 +54,7 @@ class InspectorIT {
 
         assertThat(console.says("node6 does not answer; last seen 15:41.")).isTrue();
         assertThat(console.says("No heartbeat for")).isFalse();
-        assertThat(console.shows("#loadBar")).isFalse();
+        assertThat(console.shows(".load-chart")).isFalse();
     }
 
     @Test

@@ -192,7 +192,7 @@ class FrameIT {
                                 new MemberImage(one.member(), one.load(), busy, one.silentSince()))
                         .toList();
         Desktop.act(() -> console.shell().selection().select(new Entity.Member("node2")));
-        assertThat(console.says("Overloaded")).isFalse();
+        assertThat(console.shows(".load-overload")).isFalse();
 
         console.show(with(image, members, Set.of()));
 
