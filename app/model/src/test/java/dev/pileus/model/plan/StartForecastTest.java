@@ -246,6 +246,16 @@ class StartForecastTest {
     }
 
     @Test
+    void aContainerOfUnknownMemoryIsNotTakenToFit() {
+        var unread = Scene.of(Software.INCUS_NEWEST, "m1", "m2").uses("m2", 126, 1);
+        assertThat(risks(unread.add(guest("db")).image())).containsExactly("UNREAD useUnread [m2]");
+
+        var limited = Scene.of(Software.INCUS_NEWEST, "m1", "m2").uses("m2", 126, 1);
+        assertThat(risks(limited.add(guest("db").with("limits.memory", "8GiB")).image()))
+                .containsExactly("POSSIBLE memory [m2]");
+    }
+
+    @Test
     void aSourceWithoutFiguresDoesNotExcuseItsTarget() {
         var partly =
                 Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3").uses("m3", 1, 1).add(guest("db"));

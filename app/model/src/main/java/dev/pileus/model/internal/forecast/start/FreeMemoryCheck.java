@@ -25,8 +25,11 @@ final class FreeMemoryCheck implements StartCheck {
                     ? Stream.of(Cause.unread("plan.start.memoryUnread", ""))
                     : Stream.empty();
         }
-        long needed =
-                memory.needed(arrival.instance()) + reserved.getOrDefault(arrival.target(), 0L);
+        var instance = arrival.instance();
+        if (memory.isGuessed(instance) && memory.free(instance.location()).isEmpty()) {
+            return Stream.of(Cause.unread("plan.start.useUnread", ""));
+        }
+        long needed = memory.needed(instance) + reserved.getOrDefault(arrival.target(), 0L);
         return needed > free.getAsLong()
                 ? Stream.of(Cause.possible("plan.start.memory", ""))
                 : Stream.empty();
