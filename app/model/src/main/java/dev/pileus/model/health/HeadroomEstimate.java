@@ -3,7 +3,7 @@ package dev.pileus.model.health;
 import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
 import dev.pileus.api.UpgradeWait;
-import dev.pileus.model.internal.forecast.Packing;
+import dev.pileus.model.internal.forecast.MemoryPacking;
 import dev.pileus.model.internal.forecast.start.MemoryEstimate;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.EligibleMembers;
@@ -125,7 +125,7 @@ final class HeadroomEstimate {
         var all = targets(demands);
         long spare = room(all, leaving) - demands.values().stream().mapToLong(Demand::bytes).sum();
         long unplaced = 0;
-        var packing = new Packing<String>(this::free);
+        var packing = new MemoryPacking<String>(this::free);
         var homeless = new ArrayList<InstanceKey>();
         var unmeasured = new ArrayList<String>();
         for (var entry : demands.entrySet()) {

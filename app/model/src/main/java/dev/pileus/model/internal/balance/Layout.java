@@ -2,7 +2,7 @@ package dev.pileus.model.internal.balance;
 
 import dev.pileus.api.Instance;
 import dev.pileus.model.internal.balance.moves.MoveTerms;
-import dev.pileus.model.internal.forecast.Packing;
+import dev.pileus.model.internal.forecast.MemoryPacking;
 import dev.pileus.model.internal.state.ApartRules;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
@@ -236,7 +236,7 @@ final class Layout {
                 .forEach(item ->
                         demands.computeIfAbsent(item.targets, _ -> new ArrayList<>())
                                 .add(item.needed));
-        var packing = new Packing<Host>(Host::free);
+        var packing = new MemoryPacking<Host>(Host::free);
         long lack = 0;
         for (var demand : demands.entrySet()) {
             var targets =

@@ -9,11 +9,11 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /// Places memory sizes on members, the largest first, each on the member with the most room left.
-public final class Packing<M> {
+public final class MemoryPacking<M> {
     private final ToLongFunction<M> free;
     private final Map<M, Long> taken = new HashMap<>();
 
-    public Packing(ToLongFunction<M> free) {
+    public MemoryPacking(ToLongFunction<M> free) {
         this.free = free;
     }
 
