@@ -12,7 +12,8 @@ import java.util.List;
 final class MoveStarts {
     private MoveStarts() {}
 
-    /// Omits the devices of which the target shows nothing, since [TiedMoves] names them.
+    /// Omits the devices of which the target shows nothing, since [TiedMoves] names them, and the
+    /// local volumes that a rescue leaves behind, which its step names.
     static List<Remark> cautions(ClusterImage image, List<InstanceMove.Move> moves) {
         var starts = StartForecast.ofMoves(image);
         for (var move : moves) {
@@ -25,8 +26,10 @@ final class MoveStarts {
             image.instance(move.instance())
                     .ifPresent(one -> starts.add(one, List.of(move.target()), mode));
         }
+        var rescued = moves.stream().filter(move -> move.manner().isRescue()).map(InstanceMove.Move::instance).toList();
         return starts.risks().stream()
                 .filter(risk -> !risk.concernsUnseenDevice())
+                .filter(risk -> !risk.cause().textKey().equals("plan.start.volume") || !rescued.containsAll(risk.instances()))
                 .map(StartRisk::remark)
                 .toList();
     }

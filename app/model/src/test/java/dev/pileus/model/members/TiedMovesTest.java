@@ -13,12 +13,18 @@ import dev.pileus.model.text.Messages;
 import java.time.Clock;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class TiedMovesTest {
     private static final Messages ENGLISH = new Messages(Language.ENGLISH, Clock.systemUTC());
 
     private static Scene scene(Guest guest) {
-        return Scene.of(Software.INCUS_6_0_4, "m1", "m2", "m3")
+        return scene(Software.INCUS_6_0_4, guest);
+    }
+
+    private static Scene scene(Software software, Guest guest) {
+        return Scene.of(software, "m1", "m2", "m3")
                 .pool("local", "zfs")
                 .pool("shared", "ceph")
                 .add(guest);
@@ -83,10 +89,11 @@ class TiedMovesTest {
         assertThat(move(scene(guest)).cautions()).isEmpty();
     }
 
-    @Test
-    void saysNothingInARescue() {
+    @ParameterizedTest
+    @EnumSource(names = {"INCUS_6_0_4", "PILEUS"})
+    void saysNothingInARescue(Software software) {
         var guest = withVolumeOn("local").device("root", "type=disk", "pool=shared", "path=/");
-        var rescue = move(scene(guest).status("Offline", "m1"));
+        var rescue = move(scene(software, guest).status("Offline", "m1"));
 
         assertThat(rescue.isDestructive()).isTrue();
         assertThat(rescue.cautions()).isEmpty();

@@ -9,7 +9,6 @@ import dev.pileus.database.Database;
 import dev.pileus.domain.ThisMember;
 import dev.pileus.domain.instances.Instances;
 import dev.pileus.domain.instances.StoredInstance;
-import dev.pileus.domain.members.MemberPhase;
 import dev.pileus.domain.members.MembersReader;
 import dev.pileus.domain.moves.MoveService;
 import dev.pileus.domain.moves.SharedMigration;
@@ -111,7 +110,7 @@ public final class OfflineMoveService {
             if (earlier.filter(found -> !found.isUnattended(online)).isPresent()) {
                 throw new ApiException(409, "The instance is being moved already");
             }
-            var _ = SharedMigration.reassign(reader, instance, home, MemberPhase.CREATED, Map.of());
+            var _ = SharedMigration.rescue(reader, instance, home, Map.of());
             var takeover = Takeover.waiting(instance, false);
             return Batch.builder()
                     .add(earlier.map(Takeover::delete).orElseGet(Batch::empty))

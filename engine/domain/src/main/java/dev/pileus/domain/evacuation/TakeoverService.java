@@ -168,8 +168,8 @@ public final class TakeoverService {
         return Batch.builder()
                 .add(start ? takeover.moved() : takeover.delete())
                 .add(
-                        SharedMigration.reassign(
-                                reader, instance, here.id(), MemberPhase.CREATED, keys))
+                        takeover.healing() ? SharedMigration.reassign(
+                                reader, instance, here.id(), MemberPhase.CREATED, keys) : SharedMigration.rescue(reader, instance, here.id(), keys))
                 .build();
     }
 

@@ -99,6 +99,23 @@ public final class SharedMigration {
             long target,
             MemberPhase phase,
             Map<String, String> keys) {
+        return reassign(reader, instance, target, phase, keys, true);
+    }
+
+    /// Returns the batch of [#reassign] for an instance whose member is offline. The target may
+    /// lack its local volumes, which cannot be detached meanwhile; it then does not start there.
+    public static Batch rescue(
+            Reader reader, StoredInstance instance, long target, Map<String, String> keys) {
+        return reassign(reader, instance, target, MemberPhase.CREATED, keys, false);
+    }
+
+    private static Batch reassign(
+            Reader reader,
+            StoredInstance instance,
+            long target,
+            MemberPhase phase,
+            Map<String, String> keys,
+            boolean needsVolumes) {
         var pool = InstanceVolumes.rootPool(instance.expandedDevices());
         var now =
                 Instances.find(reader, instance.id())
@@ -123,7 +140,7 @@ public final class SharedMigration {
                         phase == MemberPhase.CREATED
                                 ? MembersReader.stillAtWork(target)
                                 : Batch.empty())
-                .add(DeviceChecks.claimVolumesOn(reader, now, target))
+                .add(needsVolumes ? DeviceChecks.claimVolumesOn(reader, now, target) : DeviceChecks.claimVolumes(reader, now.project(), target, Map.of(), now.expandedDevices()))
                 .add(Instances.changeMember(now, target, keys))
                 .build();
     }

@@ -312,13 +312,28 @@ class HealingTest {
 
     @Test
     void fencesNothingForAMoveThatCannotSucceed() {
-        m3.createVolume("local", "near");
-        m3.launch("c1", "rbd", "local/near");
+        m3.launch("c1", "rbd");
         cluster.cutOff("m3");
+        cluster.run("UPDATE storage_pools_nodes SET state = 0");
 
-        assertThat(m1.rescue("c1", "m2", "{}")).contains("does not have all storage volumes");
+        assertThat(m1.rescue("c1", "m2", "{}")).contains("has no storage pool");
 
         assertThat(cluster.rbd.writers(ROOT)).containsExactly("m3");
+    }
+
+    @Test
+    void rescuesAnInstanceWhoseLocalVolumeIsLost() {
+        m3.createVolume("local", "near");
+        m3.launch("c1", "rbd", "local/near");
+        var devices = cluster.instance("c1").expandedDevices();
+        cluster.cutOff("m3");
+
+        assertThat(m1.rescue("c1", "m2", "{}")).isEmpty();
+
+        assertThat(cluster.instance("c1").location()).isEqualTo("m2");
+        assertThat(cluster.instance("c1").expandedDevices()).isEqualTo(devices);
+        assertThat(cluster.rbd.writers(ROOT)).isEmpty();
+        assertThat(m2.change("c1", "start")).contains("near");
     }
 
     private void failFences() {
