@@ -26,10 +26,16 @@ final class MoveStarts {
             image.instance(move.instance())
                     .ifPresent(one -> starts.add(one, List.of(move.target()), mode));
         }
-        var rescued = moves.stream().filter(move -> move.manner().isRescue()).map(InstanceMove.Move::instance).toList();
+        var rescued =
+                moves.stream()
+                        .filter(move -> move.manner().isRescue())
+                        .map(InstanceMove.Move::instance)
+                        .toList();
         return starts.risks().stream()
                 .filter(risk -> !risk.concernsUnseenDevice())
-                .filter(risk -> !risk.cause().textKey().equals("plan.start.volume") || !rescued.containsAll(risk.instances()))
+                .filter(risk ->
+                        !risk.cause().textKey().equals("plan.start.volume")
+                                || !rescued.containsAll(risk.instances()))
                 .map(StartRisk::remark)
                 .toList();
     }

@@ -168,8 +168,10 @@ public final class TakeoverService {
         return Batch.builder()
                 .add(start ? takeover.moved() : takeover.delete())
                 .add(
-                        takeover.healing() ? SharedMigration.reassign(
-                                reader, instance, here.id(), MemberPhase.CREATED, keys) : SharedMigration.rescue(reader, instance, here.id(), keys))
+                        takeover.healing()
+                                ? SharedMigration.reassign(
+                                        reader, instance, here.id(), MemberPhase.CREATED, keys)
+                                : SharedMigration.rescue(reader, instance, here.id(), keys))
                 .build();
     }
 

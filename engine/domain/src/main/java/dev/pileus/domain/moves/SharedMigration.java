@@ -140,7 +140,15 @@ public final class SharedMigration {
                         phase == MemberPhase.CREATED
                                 ? MembersReader.stillAtWork(target)
                                 : Batch.empty())
-                .add(needsVolumes ? DeviceChecks.claimVolumesOn(reader, now, target) : DeviceChecks.claimVolumes(reader, now.project(), target, Map.of(), now.expandedDevices()))
+                .add(
+                        needsVolumes
+                                ? DeviceChecks.claimVolumesOn(reader, now, target)
+                                : DeviceChecks.claimVolumes(
+                                        reader,
+                                        now.project(),
+                                        target,
+                                        Map.of(),
+                                        now.expandedDevices()))
                 .add(Instances.changeMember(now, target, keys))
                 .build();
     }
