@@ -82,8 +82,9 @@ final class BackupPruneCommand extends ConsoleCommand {
             var source = backup.manifest().orElseThrow().cluster();
             byName.computeIfAbsent(source.name(), _ -> new HashSet<>()).add(owners.of(backup));
             if (DefaultClusterName.of(source.certificate()).equals(cluster)) {
+                // Clusters can share a default name, which has only part of a fingerprint.
                 byDefaultName
-                        .computeIfAbsent(source.name(), _ -> new HashSet<>())
+                        .computeIfAbsent(source.certificate() + source.name(), _ -> new HashSet<>())
                         .add(owners.of(backup));
             }
         }

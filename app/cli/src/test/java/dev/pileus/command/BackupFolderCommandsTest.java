@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// `backup list` and `backup verify` on a folder with one small backup.
+/// `backup list`, `verify` and `prune` on a folder with one small backup.
 class BackupFolderCommandsTest {
     private static final String ID = "20261229T020000Z";
     private static final String ARCHIVE = "web.tar";
@@ -35,7 +35,11 @@ class BackupFolderCommandsTest {
 
     @BeforeEach
     void store() throws IOException {
-        backup = Files.createDirectory(folder.resolve(ID));
+        store(ID, "ab");
+    }
+
+    private void store(String id, String certificate) throws IOException {
+        backup = Files.createDirectory(folder.resolve(id));
         var content = new byte[] {1, 2, 3};
         Files.write(backup.resolve(ARCHIVE), content);
         var instance =
@@ -56,7 +60,7 @@ class BackupFolderCommandsTest {
                         false,
                         instance,
                         null);
-        var source = new BackupManifest.Source("prod", "ab", "incus", "7.0", List.of());
+        var source = new BackupManifest.Source("prod", certificate, "incus", "7.0", List.of());
         BackupFolder.describe(
                 backup,
                 new BackupManifest(
@@ -134,6 +138,15 @@ class BackupFolderCommandsTest {
         assertThat(listed.path("state").asString()).isEqualTo("complete");
         assertThat(listed.at("/items/0/kind").asString()).isEqualTo("instance");
         assertThat(json).doesNotContain("secret");
+    }
+
+    @Test
+    void prunesByAShownNameOnlyWhileItMeansOneCluster() throws IOException {
+        store("20261227T020000Z", "abcd01");
+        assertThat(run("prune", "--keep-last=1", "--cluster=cluster-abcd").status()).isZero();
+
+        store("20261228T020000Z", "abcd02");
+        assertThat(run("prune", "--keep-last=1", "--cluster=cluster-abcd").status()).isEqualTo(2);
     }
 
     private void editManifest(String before, String after) throws IOException {
