@@ -4,9 +4,12 @@ import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.connections.Target;
+import dev.pileus.model.internal.maintenance.ReplicaReadiness;
+import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.internal.reopened.Transfers;
 import dev.pileus.model.internal.transfer.CrossClusterPlan;
 import dev.pileus.model.internal.wiring.Contexts;
+import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.planfile.AppliedPlans;
 import dev.pileus.model.planfile.PlanApplication;
 import dev.pileus.model.planfile.PlanFileException;
@@ -122,7 +125,7 @@ final class ApplyCommand extends ConsoleCommand {
 
     /// Recomputes the plan from fresh cluster data, and fails unless the plan file covers its
     /// consequences.
-    private static ReopenedPlan planAgain(
+    private ReopenedPlan planAgain(
             PlanApplication application,
             ClusterImage read,
             ConnectedCluster cluster,
@@ -133,8 +136,11 @@ final class ApplyCommand extends ConsoleCommand {
         var image =
                 ClusterReading.withServices(
                         cluster, invocation, application.saved().request(), read);
-        var context =
-                Contexts.read(application.saved().request(), cluster.sources(invocation), image);
+        var request = Requests.of(application.saved().request());
+        var sources = cluster.sources(invocation);
+        var local = Contexts.local(sources, image);
+        var known = dryRun ? ReplicaReadiness.unasked(request, local) : local;
+        var context = Contexts.of(Planner.read(request, sources, known));
         var plan = application.plan(image, context, invocation.messages());
         refuse(plan.objections(), OUTDATED);
         return plan;

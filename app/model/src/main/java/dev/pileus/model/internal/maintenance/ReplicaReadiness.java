@@ -6,6 +6,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.internal.forecast.start.ReplicaStops;
 import dev.pileus.model.internal.planning.Need;
 import dev.pileus.model.internal.planning.PlanFacts;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.internal.readiness.ReadinessCheck;
 import dev.pileus.model.internal.state.ApartRules;
@@ -44,6 +45,15 @@ public record ReplicaReadiness(Set<InstanceKey> stopping)
                         .map(InstanceKey::of)
                         .collect(Collectors.toSet());
         return replicas.isEmpty() ? List.of() : List.of(new ReplicaReadiness(replicas));
+    }
+
+    /// Returns facts with which reading a request's needs runs no command, for a dry run.
+    public static PlanFacts unasked(PlanRequest request, PlanFacts known) {
+        return request.needs(known.image()).stream()
+                .filter(ReplicaReadiness.class::isInstance)
+                .findAny()
+                .map(need -> known.with((ReplicaReadiness) need, Optional.empty()))
+                .orElse(known);
     }
 
     /// Returns the image, in which a replica with a readiness command serves only if it has passed.

@@ -66,6 +66,17 @@ class ReplicaReadinessTest {
         assertThat(said(request, passed(other))).doesNotContain(UNPROVEN, UNKNOWN);
     }
 
+    @ParameterizedTest
+    @MethodSource("requestsThatStopDb1")
+    void aDryRunLeavesNoReplicaToAsk(Plannable plannable) {
+        var request = Requests.of(plannable);
+
+        var facts = ReplicaReadiness.unasked(request, PlanFacts.of(scene.image(), ""));
+
+        assertThat(facts.values()).containsOnlyKeys(new ReplicaReadiness(Set.of(DB1)));
+        assertThat(said(Planner.plan(request, facts))).contains(UNKNOWN);
+    }
+
     @Test
     void aRetryDoesNotTrustWhatAReplicaAnsweredBeforeItsMove() {
         assertThat(said(EVACUATE, passed(checked("db2", "m1")))).contains(UNPROVEN);
