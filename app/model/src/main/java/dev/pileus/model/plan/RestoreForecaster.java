@@ -112,10 +112,10 @@ record RestoreForecaster(
             addUnlessEmpty(cautions, away, Caution.StayAway::new);
         } else {
             holders(away, cautions);
-            var unlisted = image.instances().stream().filter(this::hasUnknownOrigin).toList();
+            var unlisted = image.instances().stream().filter(this::hasUnknownOrigin);
             addUnlessEmpty(
                     cautions,
-                    unlisted,
+                    Stream.concat(unlisted, away.stream().filter(this::isUnreadable)).toList(),
                     keys -> new Caution.Uncertain(List.of(new Doubt.InstanceStates(keys))));
             addUnlessEmpty(
                     cautions,
@@ -161,6 +161,11 @@ record RestoreForecaster(
         return instance.statusCode() == StatusCode.ERROR
                 && instance.config().isEmpty()
                 && !instance.location().equals(member);
+    }
+
+    /// The instances of a member that has just died are in error before it counts as offline.
+    private boolean isUnreadable(Instance instance) {
+        return instance.statusCode() == StatusCode.ERROR && !isOffline(instance.location());
     }
 
     private boolean isRefused(Instance instance) {

@@ -98,6 +98,19 @@ class RestorePlanTest {
     }
 
     @Test
+    void doubtsAnUnreadableInstanceBeforeItsMemberCountsAsOffline() {
+        var scene =
+                Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3")
+                        .status("Evacuated", "m1")
+                        .add(stopped("a").on("m2").with(ORIGIN, "m1").status(StatusCode.ERROR));
+
+        assertThat(plan(scene).cautions())
+                .containsExactly(
+                        new Caution.Uncertain(
+                                List.of(new Doubt.InstanceStates(List.of(key("a"))))));
+    }
+
+    @Test
     void warnsOfWhatASecondEvacuationStopped() {
         var scene =
                 Scene.of(Software.INCUS_6_0_4, "m1", "m2", "m3")
