@@ -69,7 +69,7 @@ record MappingDefaults(RestoreScope scope, ClusterImage image) {
     private Optional<Remark> fault(
             MappingChoice.Kind kind, List<MappingChoice> choices, String source, String target) {
         var choice = choices.stream().filter(one -> one.source().equals(source)).findFirst();
-        if (choice.isEmpty()) {
+        if (choice.filter(one -> !one.targets().isEmpty()).isEmpty()) {
             boolean isInterface =
                     kind == MappingChoice.Kind.NETWORK
                             && !target.isEmpty()

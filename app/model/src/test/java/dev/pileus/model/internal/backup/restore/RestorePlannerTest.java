@@ -92,6 +92,15 @@ class RestorePlannerTest {
     }
 
     @Test
+    void saysThatAPoolHasNowhereToGo() {
+        pools.clear();
+        backup.add(WEB).pool = SampleBackup.pool("ceph", Map.of(), Map.of());
+        mapping = new RestoreMapping(Map.of("local", "tank"), Map.of(), Map.of());
+
+        assertThat(texts(plan().obstacles())).contains("the target offers no choice");
+    }
+
+    @Test
     void leavesAPendingPoolAlone() {
         pools.set(
                 0,
