@@ -3,6 +3,7 @@ package dev.pileus.desktop.health;
 import dev.pileus.model.health.Headroom;
 import dev.pileus.model.health.internal.CapacityRow;
 import dev.pileus.model.internal.ties.RootDisks;
+import dev.pileus.model.plan.InstancePrediction;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
@@ -13,13 +14,14 @@ import java.util.List;
 
 /// A row of the capacity table, which tells an evacuation from a failure.
 ///
-/// @param stranded the number of instances whose root disk is not on shared storage
+/// @param stranded the number of instances with a root disk or a device that exists only there
 record CapacityLine(CapacityRow row, int stranded) {
     static List<CapacityLine> of(List<CapacityRow> rows, ClusterImage image) {
         var shared = RootDisks.shared(image);
+        var prediction = new InstancePrediction(image);
         var local = new HashMap<String, Integer>();
         for (var instance : image.instances()) {
-            if (!shared.test(instance)) {
+            if (!shared.test(instance) || prediction.hasLocalDevices(instance)) {
                 local.merge(instance.location(), 1, Integer::sum);
             }
         }
@@ -54,6 +56,6 @@ record CapacityLine(CapacityRow row, int stranded) {
                 : new Remark(
                         Tone.CAUTION,
                         Phrase.of("health.room.stranded", stranded),
-                        Phrase.of("status.fails.local", stranded));
+                        Phrase.of("health.room.stranded.detail"));
     }
 }

@@ -102,6 +102,19 @@ class CapacityRowsTest {
     }
 
     @Test
+    void aLocalVolumeKeepsAnInstanceOnSharedStorageDown() {
+        var db = Guest.running("db").on("m2").device("root", "type=disk", "path=/", "pool=remote");
+        var scene =
+                Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3")
+                        .pool("remote", "ceph")
+                        .pool("fast", "dir");
+        scene.add(db.device("data", "type=disk", "path=/data", "pool=fast", "source=data"));
+
+        assertThat(ENGLISH.text(lines(scene.image()).get(1).ifItFails().headline()))
+                .isEqualTo("1 instance stays down");
+    }
+
+    @Test
     void listsMembersIfThereAreNoFailureDomains() {
         assertThat(rows(idle))
                 .extracting(CapacityRow::capacity)
