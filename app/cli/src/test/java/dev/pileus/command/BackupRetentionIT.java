@@ -98,6 +98,8 @@ class BackupRetentionIT {
                 new ServerCertificates(Clock.systemUTC(), new SecureRandom())
                         .create(List.of("m1"), Set.of("127.0.0.1")));
         backups.client("cluster update-certificate " + files.certificate() + " " + files.key());
+        // A round of heartbeats that has the old certificate fails, and a member may turn Offline.
+        backups.cluster().awaitHeartbeats();
         assertThat(backups.run("--keep-last=1", "--dry-run").out())
                 .containsPattern(first.id() + " +Delete");
         backups.complete();

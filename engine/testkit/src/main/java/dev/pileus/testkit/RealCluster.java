@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -318,6 +319,14 @@ public abstract sealed class RealCluster implements AutoCloseable
     /// its status rests on an old heartbeat and may still turn Offline.
     public void awaitOnline() {
         awaitMembers("online", members -> members.stream().allMatch(this::staysOnline));
+    }
+
+    /// Waits for a new heartbeat of every member; only on Incus and LXD.
+    public void awaitHeartbeats() {
+        var now = InstantSource.system().instant();
+        awaitMembers(
+                "heard",
+                all -> all.stream().allMatch(one -> peer.hasHeard(this, one.serverName(), now)));
     }
 
     private boolean staysOnline(ClusterMember member) {
