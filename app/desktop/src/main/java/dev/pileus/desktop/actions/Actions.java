@@ -60,7 +60,10 @@ public final class Actions {
     /// offered at the time of the call.
     public void offer(Button button, String id, Messages messages) {
         var console = new Entity.Console();
-        var action = offeredFor(console).stream().filter(one -> one.id().equals(id)).findFirst();
+        var action =
+                all.stream()
+                        .filter(one -> one.id().equals(id) && one.offered().test(console))
+                        .findFirst();
         Widgets.show(button, action.isPresent());
         showHindrance(button, id, console, messages);
         button.setOnAction(_ -> action.ifPresent(one -> perform(one, console)));
