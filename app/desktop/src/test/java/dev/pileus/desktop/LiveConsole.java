@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Product;
+import dev.pileus.base.internal.Retry;
 import dev.pileus.client.remotes.ClientEnvironment;
 import dev.pileus.client.remotes.FoundRemotes;
 import dev.pileus.client.remotes.internal.ImageRemote;
@@ -42,15 +43,16 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.Labeled;
-import javafx.scene.control.TabPane;
 import org.jspecify.annotations.Nullable;
 
 /// A console with its window on a real cluster, and hands to use it.
 final class LiveConsole extends TestWindow {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    /// Gives up on a plan that a test leaves waiting for a hung server.
+    private static final Retry UNTIL_PLANS_END =
+            Retry.every(Duration.ofMillis(50)).within(Duration.ofSeconds(30));
 
     /// The image remotes of the stock clients, which forms read when they open.
     final List<ImageRemote> imageRemotes = new CopyOnWriteArrayList<>();
@@ -178,15 +180,6 @@ final class LiveConsole extends TestWindow {
                 .orElseThrow();
     }
 
-    /// The texts of all labels of a style within a node.
-    List<String> texts(String selector, String style) {
-        return FxThread.ask(() ->
-                node(selector).lookupAll(style).stream()
-                        .filter(Node::isVisible)
-                        .map(label -> ((Labeled) label).getText())
-                        .toList());
-    }
-
     /// Reads the cluster again, for a server that sends no events.
     void refresh() {
         Desktop.act(() -> Objects.requireNonNull(opened).refresh());
@@ -239,18 +232,6 @@ final class LiveConsole extends TestWindow {
         click("#card-" + member + " .member-name");
         awaitClickable("#inspector");
         robot().moveTo(middleOf("#search"));
-        Desktop.settle();
-    }
-
-    /// Opens a page of the inspector.
-    void openTab(String id) {
-        awaitShown("tab " + id, () -> shows(".inspector-tabs"));
-        Desktop.act(() -> {
-            var pane = (TabPane) node(".inspector-tabs");
-            pane.getTabs().stream()
-                    .filter(tab -> ("inspector-tab-" + id).equals(tab.getId()))
-                    .forEach(pane.getSelectionModel()::select);
-        });
         Desktop.settle();
     }
 
@@ -398,8 +379,14 @@ final class LiveConsole extends TestWindow {
             console.leave();
             stage().close();
         });
-        // nothing may write into the settings while they are deleted
-        open.ifPresent(cluster -> cluster.recording().close());
-        Optional.ofNullable(opened).ifPresent(cluster -> cluster.recording().close());
+        open.ifPresent(LiveConsole::finishWriting);
+        Optional.ofNullable(opened).ifPresent(LiveConsole::finishWriting);
+    }
+
+    /// Nothing may write into the settings while they are deleted. A plan goes on without its
+    /// window, and writes to the history if the test's clean-up makes it fail.
+    private static void finishWriting(OpenCluster cluster) {
+        var _ = UNTIL_PLANS_END.until(() -> FxThread.ask(cluster.context().plans()::isIdle));
+        cluster.recording().close();
     }
 }

@@ -23,6 +23,7 @@ import javafx.scene.Scene;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.TabPane;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.MouseButton;
@@ -219,6 +220,27 @@ public abstract class TestWindow implements AutoCloseable {
 
     public final void awaitSaid(String text) {
         awaitShown(text, () -> says(text));
+    }
+
+    /// The texts of all labels of a style within a node.
+    List<String> texts(String selector, String style) {
+        return FxThread.ask(() ->
+                node(selector).lookupAll(style).stream()
+                        .filter(Node::isVisible)
+                        .map(label -> ((Labeled) label).getText())
+                        .toList());
+    }
+
+    /// Opens a page of the inspector.
+    void openTab(String id) {
+        awaitShown("tab " + id, () -> shows(".inspector-tabs"));
+        Desktop.act(() -> {
+            var pane = (TabPane) node(".inspector-tabs");
+            pane.getTabs().stream()
+                    .filter(tab -> ("inspector-tab-" + id).equals(tab.getId()))
+                    .forEach(pane.getSelectionModel()::select);
+        });
+        Desktop.settle();
     }
 
     private static List<String> said(Node within) {

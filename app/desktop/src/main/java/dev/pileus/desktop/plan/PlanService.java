@@ -296,7 +296,7 @@ public final class PlanService {
         plan.run().end(outcome);
         if (lifetime.hasEnded()) {
             notices.tellUnseen(connection.connection().name(), outcome);
-            if (running.isEmpty()) {
+            if (isIdle()) {
                 idle.run();
             }
             return;
@@ -319,11 +319,16 @@ public final class PlanService {
                 () -> show(job, Optional.of(ended)));
     }
 
+    /// Returns whether no change is running.
+    public boolean isIdle() {
+        return running.isEmpty();
+    }
+
     /// Runs a listener as soon as no change is running. Call only after the user has left the
     /// cluster; no change may start afterwards.
     public void whenIdle(Runnable listener) {
         idle = listener;
-        if (running.isEmpty()) {
+        if (isIdle()) {
             listener.run();
         }
     }
