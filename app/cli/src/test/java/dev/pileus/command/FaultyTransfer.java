@@ -30,7 +30,9 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -51,11 +53,14 @@ record FaultyTransfer(Path home, Path archives) {
                 new Connector(book, () -> new FoundRemotes(List.of(), List.of()), own, clock);
         var happened = new AtomicBoolean();
         var cancelled = new AtomicBoolean();
+        var firstSeen = new LinkedHashMap<String, Instant>();
         var progress =
                 new PlannedChange.Progress() {
                     @Override
                     public void tell(Phrase what, double share) {
-                        if (Pattern.compile(moment).matcher(messages.text(what)).find()
+                        var report = messages.text(what);
+                        firstSeen.putIfAbsent(report, clock.instant());
+                        if (Pattern.compile(moment).matcher(report).find()
                                 && !happened.getAndSet(true)) {
                             fault.accept(cancelled);
                         }
@@ -90,7 +95,10 @@ record FaultyTransfer(Path home, Path archives) {
             var plan = Planner.plan(request, Planner.read(request, sources, image));
             var outcome = PlanRunner.of(source).run(plan, Consent.to(plan), progress);
             var text = String.join("\n", PlanText.remarks(outcome.remarks(), messages));
-            assertThat(happened.get() && !outcome.isDone()).as(text).isTrue();
+            assertThat(happened)
+                    .as("\"%s\" among the reports of %s: %s", moment, mode, firstSeen)
+                    .isTrue();
+            assertThat(outcome.isDone()).as(text).isFalse();
             return text;
         }
     }
