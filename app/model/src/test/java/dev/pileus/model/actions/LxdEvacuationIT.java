@@ -1,8 +1,8 @@
 package dev.pileus.model.actions;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.pileus.api.MemberRole;
 import dev.pileus.model.plan.EvacuationMode;
@@ -43,7 +43,12 @@ class LxdEvacuationIT {
 
     @Test
     void noOrdinaryMemberReplacesOneOfThreeWithTheControlPlaneRole(LxdCluster shared) {
-        assumeTrue(shared.hasExtension("clustering_control_plane"), "needs LXD 6.8");
+        if (!shared.hasExtension("clustering_control_plane")) {
+            assertThatThrownBy(() ->
+                            shared.lxc("cluster", "role", "add", "m1", MemberRole.CONTROL_PLANE))
+                    .hasMessageContaining("Invalid cluster role");
+            return;
+        }
         try (var cluster = LxdCluster.start(ClusterOptions.size(4));
                 var trial = new ForecastTrial(cluster, new AlarmTally())) {
             for (var member : List.of("m1", "m2", "m3")) {
