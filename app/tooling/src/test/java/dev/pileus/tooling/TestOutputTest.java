@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// What `./pileus test` prints, logs and returns, with a stand-in for Maven.
 @EnabledOnOs(value = OS.LINUX, disabledReason = "Runs the scripts with bash 4 or newer")
@@ -102,6 +104,24 @@ class TestOutputTest {
 
         assertThat(ended.exitCode()).isEqualTo(1);
         assertThat(ended.errors()).contains("No test may be skipped");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"spotless:check, 7", "verify, 7", "none, 0"})
+    void theChecksFailWithTheFormatterOrTheBuild(String failingGoal, int status) {
+        var script =
+                """
+                set -eo pipefail
+                root=$0 failing=$1 CI=
+                . "$root/.ci/tests"
+                mkdir "$root/target" && touch "$test_log"
+                maven() { [[ " $* " != *" $failing "* ]] || return 7; }
+                run_checks
+                """;
+
+        var ended = Command.of("bash", "-c", script, root.toString(), failingGoal).run();
+
+        assertThat(ended.exitCode()).as(ended.errors()).isEqualTo(status);
     }
 
     @Test
