@@ -12,6 +12,8 @@
 
   <properties>
     <jar.folder>${project.build.directory}/app</jar.folder>
+    <!-- the last module has both cores to itself -->
+    <forkCount>${test.forks}</forkCount>
   </properties>
 
   <dependencies>
