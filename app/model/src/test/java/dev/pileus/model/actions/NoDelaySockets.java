@@ -8,7 +8,7 @@ import javax.net.ServerSocketFactory;
 
 /// Creates unbound server sockets whose connections have `TCP_NODELAY`. MockWebServer sends headers
 /// and body separately, so each response would otherwise wait 40 ms for a delayed ACK.
-final class NoDelaySockets extends ServerSocketFactory {
+public final class NoDelaySockets extends ServerSocketFactory {
 
     @Override
     public ServerSocket createServerSocket() throws IOException {

@@ -4,6 +4,7 @@ import dev.pileus.api.Json;
 import dev.pileus.client.ClientSettings;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.ServerClient;
+import dev.pileus.model.actions.NoDelaySockets;
 import dev.pileus.trust.ClientCertificates;
 import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.ServerTrust;
@@ -87,6 +88,7 @@ public final class LxdStandIn implements AutoCloseable {
                         return respond(request);
                     }
                 });
+        server.setServerSocketFactory(new NoDelaySockets());
         server.start(InetAddress.getLoopbackAddress(), 0);
     }
 

@@ -5,6 +5,7 @@ import dev.pileus.api.StatusCode;
 import dev.pileus.client.ClientSettings;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.ServerClient;
+import dev.pileus.model.actions.NoDelaySockets;
 import dev.pileus.trust.ClientCertificates;
 import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.ServerTrust;
@@ -44,6 +45,7 @@ final class PowerServer extends Dispatcher implements AutoCloseable {
         tls.init(new KeyManager[] {IDENTITY.keyManager()}, null, null);
         server.useHttps(tls.getSocketFactory());
         server.setDispatcher(this);
+        server.setServerSocketFactory(new NoDelaySockets());
         server.start(InetAddress.getLoopbackAddress(), 0);
         var endpoints = List.<Endpoint>of(new Endpoint.Https("127.0.0.1", server.getPort()));
         var trust = ServerTrust.renewable(Optional.of(IDENTITY.fingerprint()));
