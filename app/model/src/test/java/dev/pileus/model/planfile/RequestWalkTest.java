@@ -32,6 +32,7 @@ import dev.pileus.model.request.ClusterRequest;
 import dev.pileus.model.request.Plannable;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
+import dev.pileus.testkit.Slow;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -154,6 +155,7 @@ class RequestWalkTest {
     }
 
     /// The history learns of a success from the server's own events.
+    @Slow
     @TestFactory
     Stream<DynamicTest> aFailedRunReachesTheHistory() {
         return forEach(sample -> {

@@ -10,6 +10,7 @@ import dev.pileus.model.internal.backup.store.StoreException;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import dev.pileus.testkit.RealRestic;
+import dev.pileus.testkit.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Slow
 @RealRestic
 class RepositoriesTest {
     @TempDir private Path home;
