@@ -7,6 +7,8 @@ import static dev.pileus.runtime.storage.ceph.CephClient.RBD;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.MemberState.PoolUsage;
 import dev.pileus.api.MemberState.Usage;
+import dev.pileus.base.internal.Retry;
+import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -19,6 +21,7 @@ import org.slf4j.LoggerFactory;
 final class OsdPool {
     private static final Logger LOG = LoggerFactory.getLogger(OsdPool.class);
     private static final String CLAIM = "pileus_pool";
+    private static final Duration STAGGER = Duration.ofMillis(500);
 
     /// Matches the RADOS objects that an OSD pool without RBD images may still hold: the lock
     /// object that names the owning storage pool, the metadata of `rbd`, and data of removed images
@@ -133,13 +136,13 @@ final class OsdPool {
     /// Gives up the claim. Deletes the OSD pool only if it was created for the storage pool and
     /// holds nothing else.
     void release() {
-        if (!client.hasPool(name) || !isOwn(claim)) {
-            return;
-        }
-        images.names().stream()
-                .filter(image -> ImageNames.isDisposable(image) || image.equals(marker()))
-                .forEach(images::remove);
         try {
+            if (!client.hasPool(name) || !isOwn(claim)) {
+                return;
+            }
+            images.names().stream()
+                    .filter(image -> ImageNames.isDisposable(image) || image.equals(marker()))
+                    .forEach(this::removeInTurn);
             if (keys.isPristine() && isOwn(created) && isEmpty()) {
                 var ended =
                         client.attempt(
@@ -159,10 +162,24 @@ final class OsdPool {
                     .filter(holder -> holder.cookie().equals(keys.id()))
                     .ifPresent(claim::release);
         } catch (ApiException e) {
+            // Another member may have deleted the OSD pool meanwhile.
             if (e.status() == 503 || client.hasPool(name)) {
                 throw e;
             }
         }
+    }
+
+    /// Members that remove an image at the same moment all have it open, so Ceph refuses them all.
+    private void removeInTurn(String image) {
+        Retry.immediately(Integer.MAX_VALUE)
+                .within(client.host().patience())
+                .run(
+                        () -> {
+                            Retry.pauseUpTo(STAGGER);
+                            images.remove(image);
+                        },
+                        ApiException.class,
+                        refused -> String.valueOf(refused.getMessage()).contains("has watchers"));
     }
 
     private boolean isEmpty() {

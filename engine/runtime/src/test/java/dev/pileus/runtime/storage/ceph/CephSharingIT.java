@@ -16,6 +16,7 @@ import dev.pileus.trust.files.DirectoryMounts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /// Several members on one `ceph` pool.
@@ -56,6 +57,25 @@ class CephSharingIT {
                 .hasMessageContaining("in use by another server");
         together(CephMember::delete, m1, m2);
         assertThat(ceph.run("rados", "lspools").lines()).doesNotContain("common");
+    }
+
+    @Test
+    void aDeletionWaitsForAnotherClientOfTheMarker() {
+        var member = first("busy").create();
+        var watch =
+                CompletableFuture.runAsync(
+                        () -> ceph.run("sh", "-c", "sleep 5 | rbd watch busy/incus_busy"));
+        await("the other client")
+                .atMost(Duration.ofMinutes(1))
+                .until(() ->
+                        watch.isDone()
+                                || ceph.run("rbd", "status", "busy/incus_busy")
+                                        .contains("watcher="));
+
+        member.delete();
+
+        watch.join();
+        assertThat(ceph.run("rados", "lspools").lines()).doesNotContain("busy");
     }
 
     @Test
