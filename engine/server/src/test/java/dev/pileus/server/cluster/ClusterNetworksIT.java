@@ -25,6 +25,9 @@ class ClusterNetworksIT {
     private static final List<String> MEMBERS = List.of("m1", "m2", "m3");
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
+    /// Matches the container's name, but not a byte of a random MAC address or DUID.
+    private static final String NAME_C2 = "(?<![:\\w])c2(?![:\\w])";
+
     private PileusCluster cluster;
 
     @BeforeEach
@@ -209,7 +212,8 @@ class ClusterNetworksIT {
                                                 .formatted(
                                                         file("m2", "leases"),
                                                         file("m2", "merged"))))
-                        .doesNotContain("10.77.0.20", "c2"));
+                        .doesNotContain("10.77.0.20")
+                        .doesNotContainPattern(NAME_C2));
         assertThat(on("m2", "cat " + file("m2", "pid")))
                 .as("dnsmasq was not restarted")
                 .isEqualTo(server);
@@ -217,9 +221,15 @@ class ClusterNetworksIT {
         incus("config device unset c2 eth0 ipv4.address");
         incus("start c2");
         cluster.takeAddress("c2");
-        assertThat(incus("network list-leases br0 -f csv")).containsOnlyOnce("c2,").endsWith("m3");
+        assertThat(incus("network list-leases br0 -f csv").lines())
+                .filteredOn(lease -> lease.startsWith("c2,"))
+                .singleElement()
+                .asString()
+                .endsWith("m3");
+        assertThat(on("m3", "cat " + file("m3", "leases"))).containsPattern(NAME_C2);
         incus("delete c1 c2 c3 --force");
-        eventually(() -> assertThat(on("m3", "cat " + file("m3", "leases"))).doesNotContain("c2"));
+        eventually(() ->
+                assertThat(on("m3", "cat " + file("m3", "leases"))).doesNotContainPattern(NAME_C2));
     }
 
     private void nothingIsLeft() {
