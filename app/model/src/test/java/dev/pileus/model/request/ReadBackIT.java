@@ -1,6 +1,7 @@
 package dev.pileus.model.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.Instance;
 import dev.pileus.model.change.PlannedChange.Outcome;
@@ -160,6 +161,12 @@ class ReadBackIT {
             if (time.now().isZero()) {
                 var pid = cluster.client("list", "web", "-f", "csv", "-c", "p").strip();
                 ProcessHandle.of(Long.parseLong(pid)).orElseThrow().destroyForcibly();
+                // Incus says Stopped, then Running while it cleans up, and then Stopped again.
+                await("the clean-up")
+                        .atMost(Duration.ofMinutes(1))
+                        .until(() ->
+                                cluster.client("config", "get", "web", Instance.LAST_POWER)
+                                        .equals("STOPPED"));
                 cluster.awaitStopped("web");
             }
             return time.pause(length);

@@ -2,6 +2,7 @@ package dev.pileus.model.internal.expected;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
+import dev.pileus.model.internal.calls.Reads;
 import dev.pileus.model.internal.expected.InstanceGoal.Match;
 import dev.pileus.model.internal.expected.InstanceGoal.Power;
 import dev.pileus.model.internal.readback.Postcondition;
@@ -129,10 +130,20 @@ public final class ExpectedInstance implements Postcondition {
         if (!instance.isRunning() && instance.statusCode() != StatusCode.FROZEN) {
             return ExpectedStatus.differs(instance, expected()).soFar();
         }
-        if (now.sinceChange().compareTo(settling()) < 0) {
+        if (now.sinceChange().compareTo(settling()) < 0 || hasLostInit(instance, now)) {
             return ResultFinding.notConfirmed(expected(), Phrase.of("readback.reading")).soFar();
         }
         return before == null ? placed : connectivity(before, instance, placed, now);
+    }
+
+    /// Incus reports Running while it cleans up after an init that has exited; the process ID is
+    /// then -1. An evacuation or restore of several instances does not ask for each one's.
+    private boolean hasLostInit(Instance instance, Reading now) {
+        return !terms.listed()
+                && !instance.isVirtualMachine()
+                && Reads.ifFound(() -> new InstanceReads(now).state(goal.key()))
+                        .filter(state -> state.pid() < 0)
+                        .isPresent();
     }
 
     private Optional<Instance> read(Reading reading) {

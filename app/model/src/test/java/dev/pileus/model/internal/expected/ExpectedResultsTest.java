@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.expected;
 
+import static dev.pileus.model.internal.expected.StateAnswers.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Json;
@@ -22,10 +23,8 @@ import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -50,6 +49,7 @@ class ExpectedResultsTest {
     ExpectedResultsTest() throws Exception {
         answer("/1.0/networks/br", "{\"managed\":true,\"type\":\"bridge\"}");
         answer(FORWARDS, "[]");
+        answer("/1.0/instances/web/state", state(1));
     }
 
     @AfterEach
@@ -73,6 +73,14 @@ class ExpectedResultsTest {
         assertThat(after(MOVED, () -> is(BARE.on("m2").status(StatusCode.STOPPED))))
                 .isEqualTo("DIFFERS web is stopped, though it should run.");
         assertThat(timer.now()).isEqualTo(Duration.ofSeconds(1));
+    }
+
+    @Test
+    void aContainerWhoseInitHasExitedDoesNotRunWhileItIsCleanedUp() {
+        is(BARE);
+        answer("/1.0/instances/web/state", "{\"status\":\"Running\",\"pid\":-1}");
+
+        assertThat(after(MOVED, () -> is(BARE.on("m2")))).startsWith("NOT_CONFIRMED");
     }
 
     @Test
@@ -355,20 +363,6 @@ class ExpectedResultsTest {
     private void is(Guest guest, int processes, String... addresses) {
         is(guest);
         answer("/1.0/instances/web/state", state(processes, addresses));
-    }
-
-    /// Returns a state with addresses, each of which is on `eth0` unless it starts with `NAME=`.
-    private static String state(int processes, String... addresses) {
-        var byName = new HashMap<String, List<Object>>();
-        for (var one : addresses) {
-            var parts = (one.contains("=") ? one : "eth0=" + one).split("=", 2);
-            byName.computeIfAbsent(parts[0], _ -> new ArrayList<>())
-                    .add(Map.of("scope", "global", "address", parts[1]));
-        }
-        var network = new HashMap<String, Object>();
-        byName.forEach(
-                (name, held) -> network.put(name, Map.of("host_name", "veth", "addresses", held)));
-        return json(Map.of("processes", processes, "network", network));
     }
 
     private void forwardsOn(String... members) {
