@@ -35,6 +35,10 @@ record InstanceReads(Reading reading) {
     }
 
     InstanceState state(InstanceKey key) {
+        return reading.shared(_ -> readState(key), key);
+    }
+
+    private InstanceState readState(InstanceKey key) {
         int asked = count("states");
         return Optional.of(key)
                 .filter(_ -> asked > SINGLY && asked > all().size() / SHARE)
