@@ -22,6 +22,9 @@ record Formation(RealCluster cluster, ClusterOptions options) {
         cluster.startDaemons();
         bootstrap();
         joinOthers();
+        if (cluster instanceof LxdCluster) {
+            repeatOfflineThreshold();
+        }
         describeMembers();
         if (image != null) {
             var file = image.join().toString();
@@ -41,6 +44,15 @@ record Formation(RealCluster cluster, ClusterOptions options) {
     private void joinOthers() {
         for (var member : cluster.members().subList(1, options.members().size())) {
             cluster.init(member, TestPreseed.join(member, cluster.joinToken(member.name())));
+        }
+    }
+
+    /// A member of LXD 5.0.2 that has joined keeps the default threshold until the key changes. As
+    /// the leader, it would send heartbeats so seldom that running members count as offline.
+    private void repeatOfflineThreshold() {
+        long seconds = options.offlineThreshold().toSeconds();
+        for (long value : List.of(seconds + 1, seconds)) {
+            cluster.client("config", "set", "cluster.offline_threshold=" + value);
         }
     }
 

@@ -16,6 +16,12 @@ class LxdClusterIT {
     }
 
     @Test
+    void aMemberThatHasJoinedKnowsTheOfflineThreshold(LxdCluster cluster) {
+        assertThat(cluster.clientAt("m2", "config", "get", "cluster.offline_threshold"))
+                .isEqualTo(Long.toString(ClusterOptions.SHORTEST_OFFLINE_THRESHOLD.toSeconds()));
+    }
+
+    @Test
     void runsContainers(LxdCluster cluster) {
         cluster.launch("run", "m2");
 
