@@ -49,7 +49,7 @@ final class OutcomeTexts {
         }
         var gone = with(result, InstanceResult.Verdict.GONE);
         if (!gone.isEmpty()) {
-            remarks.add(Remark.danger("plan.result.gone", names(gone), gone.size()));
+            remarks.add(missing(gone, result.isDone()));
         }
         var untouched = with(result, InstanceResult.Verdict.NOT_MOVED);
         if (!untouched.isEmpty()) {
@@ -67,6 +67,17 @@ final class OutcomeTexts {
             remarks.add(Remark.caution("plan.result.unchecked"));
         }
         return remarks;
+    }
+
+    /// LXD 5.0.2 moves an instance by copying it, deleting the original and renaming the copy, so a
+    /// name that is missing after a failure does not show that the data is lost.
+    private static Remark missing(List<InstanceResult> gone, boolean done) {
+        return done
+                ? Remark.danger("plan.result.gone", names(gone), gone.size())
+                : new Remark(
+                        Tone.DANGER,
+                        Phrase.of("plan.result.missing", names(gone), gone.size()),
+                        Phrase.of("plan.result.missing.detail"));
     }
 
     static Remark headline(PlanResult result) {

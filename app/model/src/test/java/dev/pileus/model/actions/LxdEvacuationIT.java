@@ -5,14 +5,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.MemberRole;
+import dev.pileus.model.actions.PlanResult.InstanceResult.Verdict;
+import dev.pileus.model.health.HealthChecks;
 import dev.pileus.model.plan.EvacuationMode;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.plan.SafeToReboot;
+import dev.pileus.model.store.FreshImage;
+import dev.pileus.model.store.Peers;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.LxdCluster;
+import dev.pileus.testkit.OwnCluster;
 import dev.pileus.testkit.RealLxd;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +46,38 @@ class LxdEvacuationIT {
             assertThat(trial.underFault(() -> trial.evacuate("m1"))).isTrue();
 
             assertThat(trial.takeMismatches()).isEmpty();
+        }
+    }
+
+    @Test
+    void anInstanceThatIsMissingAfterAFailedMoveCanBeRenamed(@OwnCluster LxdCluster cluster)
+            throws IOException, InterruptedException {
+        try (var server = Peers.overSocket(cluster, "m1")) {
+            cluster.launch("web", "m2", "-c", QUICK_STOP);
+            cluster.lxc("exec", "web", "--", "sh", "-c", "echo kept > /data");
+            var image =
+                    FreshImage.read(
+                            server,
+                            HealthChecks.PARTS,
+                            Duration.ofMinutes(1),
+                            InstantSource.system());
+            var obstacle =
+                    cluster.socket("m1").resolveSibling("storage-pools/default/containers/web");
+            Files.createDirectory(obstacle);
+
+            var result =
+                    new MaintenanceRun(server)
+                            .carryOut(EvacuationPlan.of(image, "m2", EvacuationMode.AUTOMATIC));
+
+            assertThat(result.ending()).isInstanceOf(PlanResult.Ending.Failed.class);
+            Files.deleteIfExists(obstacle);
+            var name = cluster.lxc("list", "-f", "csv", "-c", "n");
+            if (cluster.lxc("version").contains("Server version: 5.0.2")) {
+                assertThat(result.instances().getFirst().verdict()).isEqualTo(Verdict.GONE);
+                assertThat(name).startsWith("lxd-move-of");
+                cluster.lxc("rename", name, "web");
+            }
+            assertThat(cluster.lxc("file", "pull", "web/data", "-")).isEqualTo("kept");
         }
     }
 

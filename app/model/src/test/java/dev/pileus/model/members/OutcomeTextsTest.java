@@ -10,11 +10,16 @@ import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
 import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Language;
+import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
+import java.time.Clock;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class OutcomeTextsTest {
+    private static final Messages ENGLISH = new Messages(Language.ENGLISH, Clock.systemUTC());
+
     @Test
     void countsWhatAFailedEvacuationMovedOrStopped() {
         assertThat(
@@ -30,22 +35,33 @@ class OutcomeTextsTest {
         assertThat(headline()).isEqualTo(Phrase.of("plan.result.evacuate.failedUnchecked", "m1"));
     }
 
+    @Test
+    void doesNotCallAnInstanceLostThatIsMissingAfterAFailure() {
+        var result = failed(stopped("web", Verdict.GONE, ""));
+
+        var remark = OutcomeTexts.of(result, OutcomeTexts.headline(result)).getLast();
+
+        assertThat(ENGLISH.text(remark.sentences()))
+                .startsWith("web is no longer listed.")
+                .contains("lxd-move-of", "do not delete it");
+    }
+
     private static InstanceResult stopped(String name, Verdict verdict, String member) {
         return new InstanceResult(new InstanceKey("default", name), verdict, member, false);
     }
 
     private static Phrase headline(InstanceResult... results) {
+        return OutcomeTexts.headline(failed(results)).headline();
+    }
+
+    private static PlanResult failed(InstanceResult... results) {
         var image =
                 Scene.of(Software.INCUS_NEWEST, "m1", "m2")
                         .running("m1", "db", "web")
                         .stopped("m1", "old")
                         .image();
         var plan = EvacuationPlan.of(image, "m1", EvacuationMode.AUTOMATIC);
-        return OutcomeTexts.headline(
-                        new PlanResult(
-                                plan,
-                                new PlanResult.Ending.Failed("POST", "no volume"),
-                                List.of(results)))
-                .headline();
+        return new PlanResult(
+                plan, new PlanResult.Ending.Failed("POST", "no volume"), List.of(results));
     }
 }
