@@ -20,4 +20,10 @@ record MaintenanceAttempt(PlanResult result, Remark headline) {
         var detail = own.isEmpty() ? plain.detail() : own.getFirst();
         return new MaintenanceAttempt(result, new Remark(plain.tone(), plain.headline(), detail));
     }
+
+    /// Returns the headline, followed by how the instances differ from the plan.
+    Phrase sentences() {
+        var remarks = OutcomeTexts.of(result, headline);
+        return new Phrase.Joined(" ", remarks.stream().map(Remark::sentences).toList());
+    }
 }

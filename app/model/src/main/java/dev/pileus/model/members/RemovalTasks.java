@@ -48,7 +48,7 @@ final class RemovalTasks {
                             && result.isChecked()
                             && result.handled() == result.instances().size();
             if (!safe) {
-                throw new FailedException(attempt.headline().sentences());
+                throw new FailedException(attempt.sentences());
             }
             readBack.expect(expected);
             // The instances can still return to the member, which its removal would prevent.

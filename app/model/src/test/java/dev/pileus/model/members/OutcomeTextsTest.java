@@ -39,11 +39,11 @@ class OutcomeTextsTest {
     void doesNotCallAnInstanceLostThatIsMissingAfterAFailure() {
         var result = failed(stopped("web", Verdict.GONE, ""));
 
-        var remark = OutcomeTexts.of(result, OutcomeTexts.headline(result)).getLast();
+        var attempt = new MaintenanceAttempt(result, OutcomeTexts.headline(result));
 
-        assertThat(ENGLISH.text(remark.sentences()))
-                .startsWith("web is no longer listed.")
-                .contains("lxd-move-of", "do not delete it");
+        assertThat(ENGLISH.text(attempt.sentences()))
+                .contains("no volume", "web is no longer listed.", "lxd-move-of")
+                .doesNotContain("no longer exists");
     }
 
     private static InstanceResult stopped(String name, Verdict verdict, String member) {
