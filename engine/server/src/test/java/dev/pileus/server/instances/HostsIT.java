@@ -70,12 +70,14 @@ class HostsIT {
         }
     }
 
+    /// A container gets the lowest IDs that no process of the host uses, so the range is far from
+    /// those of other tests' containers.
     @Test
     void givesIsolatedContainersIdsOfTheirOwn() throws IOException {
-        daemon.change("echo root:1000000:200000 | tee /etc/subuid >/etc/subgid");
+        daemon.change("echo root:2000000000:200000 | tee /etc/subuid >/etc/subgid");
         daemon.configure(Map.of("security.idmap.isolated", "true"));
         try {
-            assertThat(daemon.startAndStop()).isEqualTo("0 1065536 65536");
+            assertThat(daemon.startAndStop()).isEqualTo("0 2000065536 65536");
         } finally {
             daemon.configure(Map.of("security.idmap.isolated", ""));
         }
