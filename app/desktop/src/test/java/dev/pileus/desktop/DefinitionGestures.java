@@ -120,9 +120,17 @@ record DefinitionGestures(ProjectUser user, ImageServer images, RealCluster othe
         createNetwork();
         user.refused(
                 () -> window().act("definition.delete", network()),
-                "network list -f csv",
+                this::managedNetworks,
                 () -> user.client("network delete " + network().name()),
                 this::createNetwork);
+    }
+
+    /// The list also has the host's interfaces, which other tests add and delete.
+    private List<String> managedNetworks() {
+        return user.client("network list -f csv")
+                .lines()
+                .filter(line -> line.contains(",YES,"))
+                .toList();
     }
 
     /// A draft is dropped, a wrong key is refused in the server's words, and the rest is applied.

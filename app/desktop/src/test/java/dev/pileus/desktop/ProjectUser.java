@@ -14,6 +14,7 @@ import dev.pileus.testkit.RealCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Makes gestures on the instances and volumes of one project, which has an instance `web`.
@@ -38,7 +39,12 @@ record ProjectUser(RealCluster cluster, LiveConsole window, String home, String 
 
     /// The same where more than a command is needed.
     void refused(Runnable gesture, String state, Runnable obstacle, Runnable remedy) {
-        var before = client(state);
+        refused(gesture, () -> client(state), obstacle, remedy);
+    }
+
+    /// The same where only a part of a command's output is the state.
+    void refused(Runnable gesture, Supplier<?> state, Runnable obstacle, Runnable remedy) {
+        var before = state.get();
         gesture.run();
         await("a dialog").atMost(TIMEOUT).until(() -> window.shows(".dialog-card"));
         Stream.of("#plan-cancel", "#wizard-cancel").filter(window::shows).forEach(window::click);
@@ -48,10 +54,10 @@ record ProjectUser(RealCluster cluster, LiveConsole window, String home, String 
         obstacle.run();
         var failure = confirm(Tone.DANGER);
         remedy.run();
-        assertThat(client(state)).isEqualTo(before);
+        assertThat(state.get()).isEqualTo(before);
 
         retry(failure);
-        assertThat(client(state)).isNotEqualTo(before);
+        assertThat(state.get()).isNotEqualTo(before);
     }
 
     void retry(WindowNotice failure) {
