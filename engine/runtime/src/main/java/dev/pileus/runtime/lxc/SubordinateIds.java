@@ -141,7 +141,8 @@ record SubordinateIds(Range users, Range groups) {
 
     /// Allocates the ranges of an isolated container: the requested ones, or else the lowest that
     /// no process on the host uses. The first 65,536 IDs are left to non-isolated containers. If
-    /// root's range has no room, IDs that are not assigned to any user are taken.
+    /// root's range has no room, IDs that are not assigned to any user are taken, unless root's
+    /// range consists of those.
     ///
     /// @throws ApiException 400 if no range is free
     SubordinateIds isolated(ContainerSpec.Ids wanted, HostFiles host) {
@@ -155,6 +156,7 @@ record SubordinateIds(Range users, Range groups) {
         return free(all, all.first + SMALLEST, wanted, host, map)
                 .or(() ->
                         widestUnowned(entries(host, owners), existing(host, map))
+                                .filter(range -> !range.equals(all))
                                 .flatMap(range -> free(range, range.first, wanted, host, map)))
                 .orElseThrow(() ->
                         new ApiException(

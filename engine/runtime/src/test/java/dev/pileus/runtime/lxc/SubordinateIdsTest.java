@@ -114,6 +114,22 @@ class SubordinateIdsTest {
                 .hasMessageContaining("/etc/subuid");
     }
 
+    /// Without a range for root, the IDs of nobody are the shared ones.
+    @Test
+    void isolatedContainersNeverTakeTheIdsOfTheOthers() {
+        var host = host("", "0 1000000 200000");
+        var ids = SubordinateIds.of(host.files());
+        assertThat(ids.users()).hasToString("65536-199999");
+        assertThat(isolated(ids, host, 0, 0)).isEqualTo("lxc.idmap = u 0 131072 65536");
+        assertThatThrownBy(() -> isolated(ids, host, 0, 100_000))
+                .hasMessageContaining("100000 ids");
+
+        host.file("proc/2/uid_map", "0 131072 65536");
+        assertThatThrownBy(() -> isolated(ids, host, 0, 0))
+                .isInstanceOf(ApiException.class)
+                .hasMessageContaining("65536 ids");
+    }
+
     @Test
     void cutsPassedIdsOutOfTheRange() {
         var ids = SubordinateIds.of(host("root:100000:65536", "0 0 2000000").files());
