@@ -141,8 +141,8 @@ record SubordinateIds(Range users, Range groups) {
 
     /// Allocates the ranges of an isolated container: the requested ones, or else the lowest that
     /// no process on the host uses. The first 65,536 IDs are left to non-isolated containers. If
-    /// root's range has no room, IDs that are not assigned to any user are taken, unless root's
-    /// range consists of those.
+    /// root's range has no room, the widest unassigned range is used, unless it is the shared range
+    /// itself.
     ///
     /// @throws ApiException 400 if no range is free
     SubordinateIds isolated(ContainerSpec.Ids wanted, HostFiles host) {

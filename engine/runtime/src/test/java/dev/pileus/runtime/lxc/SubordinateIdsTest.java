@@ -114,9 +114,9 @@ class SubordinateIdsTest {
                 .hasMessageContaining("/etc/subuid");
     }
 
-    /// Without a range for root, the IDs of nobody are the shared ones.
+    /// If `/etc/subuid` has no entry for root, the shared range is the widest unassigned range.
     @Test
-    void isolatedContainersNeverTakeTheIdsOfTheOthers() {
+    void refusesIsolatedContainersWhenOnlyTheSharedIdsAreLeft() {
         var host = host("", "0 1000000 200000");
         var ids = SubordinateIds.of(host.files());
         assertThat(ids.users()).hasToString("65536-199999");
