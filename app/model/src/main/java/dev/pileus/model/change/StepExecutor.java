@@ -136,13 +136,9 @@ final class StepExecutor {
                     });
             tell(step, State.DONE);
         } catch (ClientException | UncheckedIOException refusal) {
-            failed(step, refusal, plan.failure(step), ErrorTexts.of(refusal));
+            failed(step, refusal, Optional.empty(), ErrorTexts.of(refusal));
         } catch (StepPlan.FailedException failure) {
-            failed(
-                    step,
-                    failure,
-                    failure.result().orElseGet(() -> plan.failure(step)),
-                    failure.words());
+            failed(step, failure, failure.result(), failure.words());
         }
     }
 
@@ -152,11 +148,23 @@ final class StepExecutor {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    private void failed(StepPlan.Step step, RuntimeException cause, Phrase result, Phrase words) {
+    private void failed(
+            StepPlan.Step step, RuntimeException cause, Optional<Phrase> result, Phrase words) {
         LOG.warn("{}: {} failed", plan.key(), step.subject(), cause);
         progress.failed(cause);
-        tell(step, new State(Phrase.of("plan.stage.failed"), Tone.DANGER));
-        failures.add(new Remark(Tone.DANGER, result, words));
+        boolean unknown = result.isEmpty() && mayHaveTakenEffect(step, cause);
+        var stage = Phrase.of(unknown ? "plan.stage.unanswered" : "plan.stage.failed");
+        var headline = unknown ? Phrase.of("plan.unanswered", step.subject()) : plan.failure(step);
+        tell(step, new State(stage, Tone.DANGER));
+        failures.add(new Remark(Tone.DANGER, result.orElse(headline), words));
+    }
+
+    /// Only a task with expected results on the server counts: another, such as an export, has no
+    /// result without the answer.
+    private static boolean mayHaveTakenEffect(StepPlan.Step step, RuntimeException cause) {
+        return step.task() instanceof Expecting
+                && ((cause instanceof ClientException lost && lost.isOutcomeUnknown())
+                        || OperationWaiter.isUnfinished(cause));
     }
 
     private void tell(StepPlan.Step step, State state) {

@@ -1,5 +1,6 @@
 package dev.pileus.model.members;
 
+import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
@@ -66,7 +67,23 @@ final class RemovalTasks {
 
         @Override
         public void run(ServerApi server) {
-            server.members().remove(member, force);
+            try {
+                server.members().remove(member, force);
+            } catch (ClientException failure) {
+                // A removed member restarts its daemon at once, which can cut off its own answer.
+                if (!failure.isOutcomeUnknown() || !isGone()) {
+                    throw failure;
+                }
+                if (!force) {
+                    ReadBack.current().note(Phrase.of("members.remove.unanswered", member));
+                }
+            }
+        }
+
+        private boolean isGone() {
+            var readBack = ReadBack.current();
+            readBack.expect(postconditions());
+            return readBack.confirm().isAsPlanned();
         }
     }
 }

@@ -1,0 +1,169 @@
+package dev.pileus.model.actions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.api.Json;
+import dev.pileus.api.Product;
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.OperationWaiter;
+import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.FakeTimer;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.members.MemberRemoval;
+import dev.pileus.model.plan.Scene;
+import dev.pileus.model.plan.Software;
+import dev.pileus.model.plan.StockCommands;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.text.Phrase;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// A step whose answer is lost may have taken effect, so its plan must not claim the opposite.
+class LostAnswersTest {
+    private static final String UNKNOWN = "plan.unanswered";
+    private static final String REMOVAL = "DELETE /1.0/cluster/members/m4";
+    private static final String STATE = "POST /1.0/cluster/members/m4/state";
+    private static final String WAIT = "/1.0/operations/op/wait";
+    private static final String RUNNING = "{\"id\":\"op\",\"status_code\":103}";
+
+    private Script server;
+
+    @BeforeEach
+    void start() throws Exception {
+        server = Script.start();
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
+    }
+
+    @Test
+    void aRemovalIsDoneIfTheMemberIsGone() throws Exception {
+        server.losesAnswers(REMOVAL, 1);
+        lists("m1", "m2", "m3");
+
+        var ending = run(removal());
+
+        assertThat(ending.completed()).as(ending.text()).isTrue();
+        assertThat(server.requests()).containsOnlyOnce(REMOVAL);
+    }
+
+    @Test
+    void aRemovalIsNotDoneWhileTheMemberIsListed() throws Exception {
+        server.losesAnswers(REMOVAL, 1);
+        lists("m1", "m2", "m3", "m4");
+
+        var ending = run(removal());
+
+        assertThat(ending.completed()).isFalse();
+        assertThat(ending.text()).contains(UNKNOWN, "members.remove.listed");
+    }
+
+    @Test
+    void aRemovalIsUnknownIfTheClusterCannotBeRead() {
+        server.losesAnswers(REMOVAL, 1).refuses("GET /1.0/cluster", 503, "no leader");
+
+        var ending = run(removal());
+
+        assertThat(ending.completed()).isFalse();
+        assertThat(ending.text()).contains(UNKNOWN).doesNotContain("members.remove.failed");
+    }
+
+    @Test
+    void aRefusedRemovalHasFailed() {
+        server.refuses(REMOVAL, 500, "Node still has the following instances: web");
+
+        assertThat(run(removal()).text()).contains("members.remove.failed").doesNotContain(UNKNOWN);
+    }
+
+    @Test
+    void aStepIsUnknownIfItsOperationIsForgotten() {
+        server.begins(STATE, RUNNING).refuses(WAIT, 404, "Operation not found");
+        server.refuses("/1.0/operations/op", 404, "Operation not found");
+
+        assertThat(run(new Sample(() -> {})).text()).contains(UNKNOWN, "plan.forgotten");
+    }
+
+    @Test
+    void aStepIsUnknownIfItsOperationOutlastsTheLimit() {
+        server.begins(STATE, RUNNING).answers(WAIT, RUNNING);
+
+        assertThat(run(new Sample(() -> {})).text()).contains(UNKNOWN, "plan.slow");
+    }
+
+    @Test
+    void aStepIsUnknownIfTheServerStopsDuringItsOperation() {
+        server.begins(STATE, RUNNING);
+
+        assertThat(run(new Sample(server::close)).text()).contains(UNKNOWN);
+    }
+
+    @Test
+    void aStepThatReachedNoServerHasFailed() {
+        try (var client = server.client()) {
+            server.close();
+
+            assertThat(PlanEnding.of(client, new Sample(() -> {})).text())
+                    .contains("sample.failed")
+                    .doesNotContain(UNKNOWN);
+        }
+    }
+
+    private PlanEnding run(StepPlan plan) {
+        try (var client = server.client()) {
+            return new FakeTimer().during(() -> PlanEnding.of(client, plan));
+        }
+    }
+
+    private void lists(String... names) throws Exception {
+        var image = Scene.of(Software.INCUS_NEWEST, names).image();
+        var members = image.members().stream().map(MemberImage::member).toList();
+        server.answers("GET /1.0/cluster", "{\"enabled\":true}")
+                .answers("GET /1.0/cluster/members", Json.mapper().writeValueAsString(members));
+    }
+
+    private static MemberRemoval removal() {
+        return MemberRemoval.of(
+                Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3", "m4").image(),
+                "m4",
+                Optional.of(Map.of()),
+                new StockCommands(Product.INCUS, ""));
+    }
+
+    /// A plan whose only step starts an operation, calls `accepted`, and waits.
+    private record Sample(Runnable accepted) implements StepPlan, StepPlan.Task, Expecting {
+        @Override
+        public String key() {
+            return "sample.";
+        }
+
+        @Override
+        public List<Object> arguments() {
+            return List.of();
+        }
+
+        @Override
+        public List<Step> steps() {
+            return List.of(new Step("m4", Phrase.verbatim(""), Phrase.verbatim(""), "", this));
+        }
+
+        @Override
+        public List<Postcondition> postconditions() {
+            return List.of();
+        }
+
+        @Override
+        public void run(ServerApi server) {
+            var operation = server.members().evacuate("m4", "");
+            accepted.run();
+            OperationWaiter.finish(server, operation, Duration.ZERO);
+        }
+    }
+}
