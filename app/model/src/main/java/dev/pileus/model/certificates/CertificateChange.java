@@ -5,6 +5,7 @@ import dev.pileus.model.certificates.CertificateReplacement.Presented;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.readback.ResultFinding;
+import dev.pileus.model.internal.readback.ServerChange;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Phrase;
@@ -112,7 +113,7 @@ public record CertificateChange(
                         : Phrase.of("certificate.plan.expiring"));
     }
 
-    private record Replace(CertificateChange plan) implements Task {
+    private record Replace(CertificateChange plan) implements Task, ServerChange {
         @Override
         public void run(ServerApi server) {
             var presented =

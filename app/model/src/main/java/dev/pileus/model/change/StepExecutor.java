@@ -9,6 +9,7 @@ import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.readback.ReadBack;
+import dev.pileus.model.internal.readback.ServerChange;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -152,19 +153,25 @@ final class StepExecutor {
             StepPlan.Step step, RuntimeException cause, Optional<Phrase> result, Phrase words) {
         LOG.warn("{}: {} failed", plan.key(), step.subject(), cause);
         progress.failed(cause);
-        boolean unknown = result.isEmpty() && mayHaveTakenEffect(step, cause);
+        boolean unknown =
+                result.isEmpty()
+                        && step.task() instanceof ServerChange
+                        && mayHaveTakenEffect(cause);
         var stage = Phrase.of(unknown ? "plan.stage.unanswered" : "plan.stage.failed");
-        var headline = unknown ? Phrase.of("plan.unanswered", step.subject()) : plan.failure(step);
+        var headline =
+                unknown
+                        ? Phrase.of("plan.unanswered", step.subject(), step.action())
+                        : plan.failure(step);
         tell(step, new State(stage, Tone.DANGER));
         failures.add(new Remark(Tone.DANGER, result.orElse(headline), words));
     }
 
-    /// Only a task with expected results on the server counts: another, such as an export, has no
-    /// result without the answer.
-    private static boolean mayHaveTakenEffect(StepPlan.Step step, RuntimeException cause) {
-        return step.task() instanceof Expecting
-                && ((cause instanceof ClientException lost && lost.isOutcomeUnknown())
-                        || OperationWaiter.isUnfinished(cause));
+    private static boolean mayHaveTakenEffect(RuntimeException failure) {
+        return (failure instanceof ClientException lost && lost.isOutcomeUnknown())
+                || OperationWaiter.isUnfinished(failure)
+                || (failure instanceof StepPlan.FailedException
+                        && failure.getCause() instanceof RuntimeException cause
+                        && mayHaveTakenEffect(cause));
     }
 
     private void tell(StepPlan.Step step, State state) {

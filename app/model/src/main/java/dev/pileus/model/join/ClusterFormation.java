@@ -11,6 +11,7 @@ import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.readback.ResultFinding;
+import dev.pileus.model.internal.readback.ServerChange;
 import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.internal.resource.SharedConfig;
 import dev.pileus.model.internal.stored.StoredObjects;
@@ -127,7 +128,7 @@ public record ClusterFormation(NewCluster wanted, Consumer<String> presented) im
 
     /// Enables clustering, then reads the new certificate at once over the connection that is still
     /// open: a new connection would not trust it. The earlier steps are therefore read back first.
-    private record Form(String name, Consumer<String> presented) implements Task {
+    private record Form(String name, Consumer<String> presented) implements Task, ServerChange {
         @Override
         public void run(ServerApi server) {
             var readBack = ReadBack.current();

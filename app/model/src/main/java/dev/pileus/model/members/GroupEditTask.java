@@ -29,8 +29,14 @@ record GroupEditTask(GroupEdit edit) implements Task, Expecting {
             if (gone.isEmpty()) {
                 throw failure;
             }
-            throw new FailedException(
-                    Phrase.of("groups.half", String.join(", ", gone), ErrorTexts.of(failure)));
+            var half =
+                    new FailedException(
+                            Phrase.of(
+                                    "groups.half",
+                                    String.join(", ", gone),
+                                    ErrorTexts.of(failure)));
+            half.initCause(failure);
+            throw half;
         }
     }
 

@@ -11,11 +11,13 @@ import dev.pileus.model.internal.members.ExpectedRemoval;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.readback.ReadBack;
+import dev.pileus.model.internal.readback.ResultReport.Verdict;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.plan.VolumeMove;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 
 /// The steps of a [MemberRemoval] that do not concern Ceph.
@@ -71,19 +73,30 @@ final class RemovalTasks {
                 server.members().remove(member, force);
             } catch (ClientException failure) {
                 // A removed member restarts its daemon at once, which can cut off its own answer.
-                if (!failure.isOutcomeUnknown() || !isGone()) {
+                // A retry then finds no such member.
+                if (!failure.isOutcomeUnknown() && !failure.isNotFound()) {
                     throw failure;
                 }
+                awaitAbsence(server, failure);
                 if (!force) {
                     ReadBack.current().note(Phrase.of("members.remove.unanswered", member));
                 }
             }
         }
 
-        private boolean isGone() {
-            var readBack = ReadBack.current();
-            readBack.expect(postconditions());
-            return readBack.confirm().isAsPlanned();
+        /// Throws unless the member has left. The plan's own read-back checks the votes afterwards.
+        private void awaitAbsence(ServerApi server, ClientException failure) {
+            var readBack = new ReadBack(server, Task::isStopped, _ -> {}, new HashMap<>());
+            readBack.expect(List.of(ExpectedRemoval.withoutVotes(member)));
+            var verdict = readBack.confirm().verdict();
+            if (verdict == Verdict.DIFFERS) {
+                throw new FailedException(
+                        Phrase.of("members.remove.listed", member),
+                        FailedException.wordsOf(failure));
+            }
+            if (verdict == Verdict.NOT_CONFIRMED) {
+                throw failure;
+            }
         }
     }
 }

@@ -7,19 +7,22 @@ import dev.pileus.api.Product;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan;
-import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.maintenance.Relocation;
 import dev.pileus.model.internal.readback.FakeTimer;
-import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.readback.ResultReport;
+import dev.pileus.model.internal.readback.ServerChange;
 import dev.pileus.model.members.MemberRemoval;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
 import dev.pileus.model.plan.StockCommands;
+import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -63,7 +66,37 @@ class LostAnswersTest {
         var ending = run(removal());
 
         assertThat(ending.completed()).isFalse();
-        assertThat(ending.text()).contains(UNKNOWN, "members.remove.listed");
+        assertThat(ending.text()).contains("members.remove.listed");
+    }
+
+    @Test
+    void aRemovalIsCompletedIfTheMemberIsGoneButVotesAreMissing() throws Exception {
+        server.losesAnswers(REMOVAL, 1);
+        lists("m1", "m2");
+
+        var ending = run(removal());
+
+        assertThat(ending.completed()).as(ending.text()).isTrue();
+        assertThat(ending.verdict()).contains(ResultReport.Verdict.DIFFERS);
+    }
+
+    @Test
+    void aRetriedRemovalIsDoneIfTheFirstAttemptTookEffect() throws Exception {
+        server.refuses(REMOVAL, 404, "Cluster member not found");
+        lists("m1", "m2", "m3");
+
+        assertThat(run(removal()).verdict()).contains(ResultReport.Verdict.AS_PLANNED);
+    }
+
+    @Test
+    void aMoveIsUnknownIfItsAnswerIsLostAndTheStartFails() {
+        server.answers("PUT /1.0/instances/web/state", "{}")
+                .refuses("PUT /1.0/instances/web/state", 500, "Instance is busy")
+                .losesAnswers("POST /1.0/instances/web@m2", 1);
+        var move = new Relocation(new InstanceKey("default", "web"), "m2", 30);
+
+        assertThat(run(new Sample(move::moveWithRestart)).text())
+                .contains(UNKNOWN, "members.move.leftStopped");
     }
 
     @Test
@@ -88,21 +121,21 @@ class LostAnswersTest {
         server.begins(STATE, RUNNING).refuses(WAIT, 404, "Operation not found");
         server.refuses("/1.0/operations/op", 404, "Operation not found");
 
-        assertThat(run(new Sample(() -> {})).text()).contains(UNKNOWN, "plan.forgotten");
+        assertThat(run(evacuation(() -> {})).text()).contains(UNKNOWN, "plan.forgotten");
     }
 
     @Test
     void aStepIsUnknownIfItsOperationOutlastsTheLimit() {
         server.begins(STATE, RUNNING).answers(WAIT, RUNNING);
 
-        assertThat(run(new Sample(() -> {})).text()).contains(UNKNOWN, "plan.slow");
+        assertThat(run(evacuation(() -> {})).text()).contains(UNKNOWN, "plan.slow");
     }
 
     @Test
     void aStepIsUnknownIfTheServerStopsDuringItsOperation() {
         server.begins(STATE, RUNNING);
 
-        assertThat(run(new Sample(server::close)).text()).contains(UNKNOWN);
+        assertThat(run(evacuation(server::close)).text()).contains(UNKNOWN);
     }
 
     @Test
@@ -110,7 +143,7 @@ class LostAnswersTest {
         try (var client = server.client()) {
             server.close();
 
-            assertThat(PlanEnding.of(client, new Sample(() -> {})).text())
+            assertThat(PlanEnding.of(client, evacuation(() -> {})).text())
                     .contains("sample.failed")
                     .doesNotContain(UNKNOWN);
         }
@@ -137,8 +170,17 @@ class LostAnswersTest {
                 new StockCommands(Product.INCUS, ""));
     }
 
-    /// A plan whose only step starts an operation, calls `accepted`, and waits.
-    private record Sample(Runnable accepted) implements StepPlan, StepPlan.Task, Expecting {
+    /// Returns a plan whose only step starts an operation, calls `accepted`, and waits.
+    private static Sample evacuation(Runnable accepted) {
+        return new Sample(api -> {
+            var operation = api.members().evacuate("m4", "");
+            accepted.run();
+            OperationWaiter.finish(api, operation, Duration.ZERO);
+        });
+    }
+
+    private record Sample(Consumer<ServerApi> requests)
+            implements StepPlan, StepPlan.Task, ServerChange {
         @Override
         public String key() {
             return "sample.";
@@ -155,15 +197,8 @@ class LostAnswersTest {
         }
 
         @Override
-        public List<Postcondition> postconditions() {
-            return List.of();
-        }
-
-        @Override
         public void run(ServerApi server) {
-            var operation = server.members().evacuate("m4", "");
-            accepted.run();
-            OperationWaiter.finish(server, operation, Duration.ZERO);
+            requests.accept(server);
         }
     }
 }

@@ -74,12 +74,13 @@ public record Relocation(InstanceKey instance, String target, int secondsToStop)
             start(server);
             return failure;
         } catch (ClientException | FailedException stopped) {
-            stopped.addSuppressed(failure);
-            return new FailedException(
-                    Phrase.of(
-                            "members.move.leftStopped",
-                            instance.title(),
-                            FailedException.wordsOf(failure)));
+            var words = FailedException.wordsOf(failure);
+            var leftStopped =
+                    new FailedException(
+                            Phrase.of("members.move.leftStopped", instance.title(), words));
+            leftStopped.initCause(failure);
+            leftStopped.addSuppressed(stopped);
+            return leftStopped;
         }
     }
 

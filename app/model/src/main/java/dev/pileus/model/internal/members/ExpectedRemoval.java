@@ -11,6 +11,11 @@ import java.util.List;
 
 /// Expects that a member has left its cluster, and then the votes as forecast.
 public record ExpectedRemoval(String member, Quorum forecast) implements Postcondition {
+    /// Expects only that the member has left: a forecast without a quorum is not compared.
+    public static ExpectedRemoval withoutVotes(String member) {
+        return new ExpectedRemoval(member, Quorum.counted(0, 1));
+    }
+
     @Override
     public Phrase expected() {
         return Phrase.of("members.remove.expected", member);

@@ -4,7 +4,7 @@ import java.util.List;
 
 /// The task of a step that states its expected results. They are read back after the plan's last
 /// step, if this step has completed.
-public interface Expecting {
+public interface Expecting extends ServerChange {
     /// Returns the expected results; does not block.
     List<Postcondition> postconditions();
 

@@ -11,6 +11,7 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.internal.backup.restore.RestoreDraft.Phase;
+import dev.pileus.model.internal.readback.ServerChange;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.trust.PemCertificates;
@@ -130,7 +131,7 @@ record ClientSteps(
     /// Trusts a client, and removes it again unless the server has kept its restriction.
     ///
     /// @param confined the projects that must be restricted by now
-    record Trust(Certificate entry, List<String> confined) implements Task {
+    record Trust(Certificate entry, List<String> confined) implements Task, ServerChange {
         @Override
         public void run(ServerApi server) {
             for (var project : server.projects().list()) {
