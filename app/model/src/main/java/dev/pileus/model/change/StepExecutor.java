@@ -10,6 +10,7 @@ import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.readback.ServerChange;
+import dev.pileus.model.internal.readback.UnknownResultException;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -140,6 +141,9 @@ final class StepExecutor {
             failed(step, refusal, Optional.empty(), ErrorTexts.of(refusal));
         } catch (StepPlan.FailedException failure) {
             failed(step, failure, failure.result(), failure.words());
+        } catch (UnknownResultException open) {
+            var words = List.of(open.finding(), ErrorTexts.of(open.failure()));
+            unknown(step, open.failure(), new Phrase.Joined(" ", words));
         }
     }
 
@@ -151,19 +155,28 @@ final class StepExecutor {
 
     private void failed(
             StepPlan.Step step, RuntimeException cause, Optional<Phrase> result, Phrase words) {
+        if (result.isEmpty() && step.task() instanceof ServerChange && mayHaveTakenEffect(cause)) {
+            unknown(step, cause, words);
+        } else {
+            report(step, cause, "plan.stage.failed", result.orElse(plan.failure(step)), words);
+        }
+    }
+
+    private void unknown(StepPlan.Step step, RuntimeException cause, Phrase words) {
+        var headline = Phrase.of("plan.unanswered", step.subject(), step.action());
+        report(step, cause, "plan.stage.unanswered", headline, words);
+    }
+
+    private void report(
+            StepPlan.Step step,
+            RuntimeException cause,
+            String stage,
+            Phrase headline,
+            Phrase words) {
         LOG.warn("{}: {} failed", plan.key(), step.subject(), cause);
         progress.failed(cause);
-        boolean unknown =
-                result.isEmpty()
-                        && step.task() instanceof ServerChange
-                        && mayHaveTakenEffect(cause);
-        var stage = Phrase.of(unknown ? "plan.stage.unanswered" : "plan.stage.failed");
-        var headline =
-                unknown
-                        ? Phrase.of("plan.unanswered", step.subject(), step.action())
-                        : plan.failure(step);
-        tell(step, new State(stage, Tone.DANGER));
-        failures.add(new Remark(Tone.DANGER, result.orElse(headline), words));
+        tell(step, new State(Phrase.of(stage), Tone.DANGER));
+        failures.add(new Remark(Tone.DANGER, headline, words));
     }
 
     private static boolean mayHaveTakenEffect(RuntimeException failure) {

@@ -12,6 +12,7 @@ import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.readback.ResultReport.Verdict;
+import dev.pileus.model.internal.readback.UnknownResultException;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.plan.VolumeMove;
@@ -72,11 +73,10 @@ final class RemovalTasks {
             try {
                 server.members().remove(member, force);
             } catch (ClientException failure) {
-                // A removed member restarts its daemon at once, which can cut off its own answer.
-                // A retry then finds no such member.
-                if (!failure.isOutcomeUnknown() && !failure.isNotFound()) {
-                    throw failure;
+                if (!failure.isOutcomeUnknown()) {
+                    throw afterRefusal(server, failure);
                 }
+                // A removed member restarts its daemon at once, which can cut off its own answer.
                 awaitAbsence(server, failure);
                 if (!force) {
                     ReadBack.current().note(Phrase.of("members.remove.unanswered", member));
@@ -84,19 +84,34 @@ final class RemovalTasks {
             }
         }
 
+        /// Returns `refusal` only if the member is still listed. A server also answers with an
+        /// error if it has removed the member but could not reset it, if an earlier attempt took
+        /// effect, or if the member was renamed. A missing name is therefore no success either.
+        private RuntimeException afterRefusal(ServerApi server, ClientException refusal) {
+            try {
+                return ExpectedRemoval.isListed(server, member)
+                        ? refusal
+                        : unknown("members.remove.unlisted", refusal);
+            } catch (ClientException _) {
+                return unknown("members.remove.unread", refusal);
+            }
+        }
+
         /// Throws unless the member has left. The plan's own read-back checks the votes afterwards.
-        private void awaitAbsence(ServerApi server, ClientException failure) {
+        private void awaitAbsence(ServerApi server, ClientException lost) {
             var readBack = new ReadBack(server, Task::isStopped, _ -> {}, new HashMap<>());
             readBack.expect(List.of(ExpectedRemoval.withoutVotes(member)));
             var verdict = readBack.confirm().verdict();
             if (verdict == Verdict.DIFFERS) {
-                throw new FailedException(
-                        Phrase.of("members.remove.listed", member),
-                        FailedException.wordsOf(failure));
+                throw unknown("members.remove.listed", lost);
             }
             if (verdict == Verdict.NOT_CONFIRMED) {
-                throw failure;
+                throw lost;
             }
+        }
+
+        private UnknownResultException unknown(String finding, ClientException cause) {
+            return new UnknownResultException(Phrase.of(finding, member), cause);
         }
     }
 }

@@ -26,6 +26,8 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// A step whose answer is lost may have taken effect, so its plan must not claim the opposite.
 class LostAnswersTest {
@@ -59,14 +61,14 @@ class LostAnswersTest {
     }
 
     @Test
-    void aRemovalIsNotDoneWhileTheMemberIsListed() throws Exception {
+    void aRemovalIsUnknownWhileTheMemberIsListed() throws Exception {
         server.losesAnswers(REMOVAL, 1);
         lists("m1", "m2", "m3", "m4");
 
         var ending = run(removal());
 
         assertThat(ending.completed()).isFalse();
-        assertThat(ending.text()).contains("members.remove.listed");
+        assertThat(ending.text()).contains(UNKNOWN, "members.remove.listed");
     }
 
     @Test
@@ -80,12 +82,35 @@ class LostAnswersTest {
         assertThat(ending.verdict()).contains(ResultReport.Verdict.DIFFERS);
     }
 
-    @Test
-    void aRetriedRemovalIsDoneIfTheFirstAttemptTookEffect() throws Exception {
-        server.refuses(REMOVAL, 404, "Cluster member not found");
-        lists("m1", "m2", "m3");
+    /// The errors are Incus 7's: after a rename, a second removal, and a death during the reset.
+    @ParameterizedTest
+    @CsvSource({
+        "404, Cluster member not found, m1 m2 m3 renamed",
+        "404, Cluster member not found, m1 m2 m3",
+        "500, Failed to cleanup the member, m1 m2 m3"
+    })
+    void aRefusedRemovalIsUnknownIfTheNameIsNotListed(int status, String error, String listed)
+            throws Exception {
+        server.refuses(REMOVAL, status, error);
+        lists(listed.split(" "));
 
-        assertThat(run(removal()).verdict()).contains(ResultReport.Verdict.AS_PLANNED);
+        var ending = run(removal());
+
+        assertThat(ending.completed()).isFalse();
+        assertThat(ending.text())
+                .contains(UNKNOWN, "members.remove.unlisted", error)
+                .doesNotContain("members.remove.failed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"404, Cluster member not found", "500, Server is not clustered"})
+    void aRefusedRemovalIsUnknownIfTheListCannotBeRead(int status, String error) {
+        server.refuses(REMOVAL, status, error)
+                .refuses("GET /1.0/cluster/members", 503, "no leader");
+
+        assertThat(run(removal()).text())
+                .contains(UNKNOWN, "members.remove.unread", error)
+                .doesNotContain("members.remove.failed");
     }
 
     @Test
@@ -110,8 +135,9 @@ class LostAnswersTest {
     }
 
     @Test
-    void aRefusedRemovalHasFailed() {
+    void aRefusedRemovalHasFailedIfTheMemberIsListed() throws Exception {
         server.refuses(REMOVAL, 500, "Node still has the following instances: web");
+        lists("m1", "m2", "m3", "m4");
 
         assertThat(run(removal()).text()).contains("members.remove.failed").doesNotContain(UNKNOWN);
     }

@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.members;
 
+import dev.pileus.client.ServerApi;
 import dev.pileus.model.internal.expected.ExpectedVotes;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.readback.Reading;
@@ -14,6 +15,11 @@ public record ExpectedRemoval(String member, Quorum forecast) implements Postcon
     /// Expects only that the member has left: a forecast without a quorum is not compared.
     public static ExpectedRemoval withoutVotes(String member) {
         return new ExpectedRemoval(member, Quorum.counted(0, 1));
+    }
+
+    /// Reads whether the server lists a member of this name.
+    public static boolean isListed(ServerApi server, String member) {
+        return server.members().list().stream().anyMatch(one -> one.serverName().equals(member));
     }
 
     @Override
@@ -33,8 +39,7 @@ public record ExpectedRemoval(String member, Quorum forecast) implements Postcon
         if (!now.server().cluster().get().enabled()) {
             return ResultFinding.noted(Phrase.of("members.remove.expected.alone", member));
         }
-        if (now.server().members().list().stream()
-                .anyMatch(one -> one.serverName().equals(member))) {
+        if (isListed(now.server(), member)) {
             return ResultFinding.differs(
                             Phrase.of("members.remove.listed", member),
                             Phrase.of("members.remove.listed.remedy"))
