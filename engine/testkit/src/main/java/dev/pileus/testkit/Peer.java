@@ -132,6 +132,20 @@ enum Peer {
         }
     }
 
+    /// Whether requests for a member that was offline still fail at once. Incus 7 records the
+    /// member's heartbeat before it reconnects to its events, and refuses to forward in between.
+    boolean refusesForwarding(RealCluster cluster, String member) {
+        if (this == PILEUS) {
+            return false;
+        }
+        try {
+            cluster.client("query", "/1.0?target=" + member);
+            return false;
+        } catch (CommandFailedException failure) {
+            return String.valueOf(failure.getMessage()).contains("member is unavailable");
+        }
+    }
+
     List<String> daemonCommand(Path stateDir, Path logFile) {
         if (this == PILEUS) {
             var door = PileusScript.find().orElseThrow(() -> new IllegalStateException("No door"));

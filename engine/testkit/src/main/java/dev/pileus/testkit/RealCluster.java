@@ -333,7 +333,10 @@ public abstract sealed class RealCluster implements AutoCloseable
         var name = member.serverName();
         var restart = Optional.ofNullable(daemons.get(name)).flatMap(DaemonProcess::restartedAt);
         return member.condition() == MemberStatus.ONLINE
-                && restart.map(time -> peer.hasHeard(this, name, time)).orElse(true);
+                && restart.map(time ->
+                                peer.hasHeard(this, name, time)
+                                        && !peer.refusesForwarding(this, name))
+                        .orElse(true);
     }
 
     /// Waits up to 60 s until the cluster reports this status for a member. Offline takes a little
