@@ -173,9 +173,17 @@ class InterceptionIT {
         assertThat(sh("syscall mknodat /tmp later")).containsExactly("OK");
     }
 
+    /// Repeats an attachment that has lost the race in `lxc-attach` (see `docs/host-access.md`).
+    /// The tool then exits with 1 and the first intercepted call fails, so the script has not run.
     private static List<String> sh(String script) {
-        return server.incus("exec", "c1", "--", "sh", "-c", "exec 2>&1; " + script + "; true")
-                .lines()
-                .toList();
+        var guarded = "exec 2>&1; [ $(syscall mknodat /none a) != ENOSYS ] || exit 2; %s; true";
+        var command =
+                server.home().incus("exec", "c1", "--", "sh", "-c", guarded.formatted(script));
+        var result = command.run();
+        for (int left = 3; left > 0 && result.equals(new Command.Result(1, "", "")); left--) {
+            result = command.run();
+        }
+        assertThat(result.exitCode()).as("%s", result).isZero();
+        return result.output().lines().toList();
     }
 }
