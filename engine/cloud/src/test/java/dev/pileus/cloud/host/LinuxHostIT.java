@@ -56,13 +56,14 @@ class LinuxHostIT {
 
             assertThat(ExclusiveOpen.isRefused(loop)).isFalse();
             var point = Files.createDirectory(root.resolve("mnt")).toString();
-            programs.output("mount", second, point);
+            var holder = mountPrivately(second, point);
             try {
                 assertThat(ExclusiveOpen.isRefused(loop)).isTrue();
                 assertThatThrownBy(() -> host.claimDisk("one", DiskChoice.of(found, true)))
                         .hasMessageContaining("is in use");
             } finally {
-                programs.output("umount", point);
+                holder.getOutputStream().close();
+                holder.onExit().join();
             }
 
             programs.output("mkfs.ext4", "-qF", second);
@@ -127,6 +128,18 @@ class LinuxHostIT {
                             tuple("eth1", List.of(), Optional.of("host.nic.bridgePort")),
                             tuple("br0", List.of(), Optional.of("host.nic.down")));
         }
+    }
+
+    /// Mounts a device in a namespace of its own until the returned process's input is closed. A
+    /// mount on the host would stay busy in each namespace that another test creates meanwhile.
+    private static Process mountPrivately(String device, String point) throws IOException {
+        var script = "mount $0 $1; echo mounted; cat; umount $1";
+        var holder =
+                new ProcessBuilder("unshare", "--mount", "sh", "-ec", script, device, point)
+                        .redirectErrorStream(true)
+                        .start();
+        assertThat(holder.inputReader().readLine()).isEqualTo("mounted");
+        return holder;
     }
 
     private static Disk disk(HostSetup host, String path) {
