@@ -176,9 +176,9 @@ class InterceptionIT {
     /// Repeats an attachment that has lost the race in `lxc-attach` (see `docs/host-access.md`).
     /// The tool then exits with 1 and the first intercepted call fails, so the script has not run.
     private static List<String> sh(String script) {
-        var guarded = "exec 2>&1; [ $(syscall mknodat /none a) != ENOSYS ] || exit 2; %s; true";
+        var guard = "exec 2>&1; [ $(syscall mknodat /none a) != ENOSYS ] || exit 2; ";
         var command =
-                server.home().incus("exec", "c1", "--", "sh", "-c", guarded.formatted(script));
+                server.home().incus("exec", "c1", "--", "sh", "-c", guard + script + "; true");
         var result = command.run();
         for (int left = 3; left > 0 && result.equals(new Command.Result(1, "", "")); left--) {
             result = command.run();
