@@ -27,6 +27,7 @@ final class AnswerReader {
     private static final long LIST_LIMIT = 256L << 20;
 
     private static final int HTTP_FORBIDDEN = 403;
+    private static final int HTTP_SERVER_ERROR = 500;
 
     private final Endpoint endpoint;
     private final ApiRequest request;
@@ -72,7 +73,7 @@ final class AnswerReader {
         } catch (JacksonIOException e) {
             throw broken(e);
         } catch (StreamReadException e) {
-            throw failed(notAServer(response, "no JSON envelope"), e);
+            throw failed(withoutEnvelope(response, "no JSON envelope"), e);
         } catch (JacksonException e) {
             throw failed(new Failure.Unreadable(e.getOriginalMessage()), e);
         }
@@ -103,7 +104,7 @@ final class AnswerReader {
             throw failed(refusal(status, envelope.error()), null);
         }
         if (!envelope.isSync() && !envelope.isAsync()) {
-            throw failed(notAServer(response, "JSON of another kind"), null);
+            throw failed(withoutEnvelope(response, "JSON of another kind"), null);
         }
     }
 
@@ -120,13 +121,13 @@ final class AnswerReader {
         try (InputStream body = new LimitedInput(copying(response.body().source(), json), LIMIT)) {
             var head = Json.mapper().readValue(body, Head.class);
             if (head == null) {
-                throw failed(notAServer(response, "an empty answer"), null);
+                throw failed(withoutEnvelope(response, "an empty answer"), null);
             }
             return head.envelope();
         } catch (JacksonIOException e) {
             throw broken(e);
         } catch (JacksonException e) {
-            throw failed(notAServer(response, "no JSON envelope"), e);
+            throw failed(withoutEnvelope(response, "no JSON envelope"), e);
         }
     }
 
@@ -164,7 +165,12 @@ final class AnswerReader {
         return stranger ? new Failure.NotTrusted(text) : new Failure.Refused(status, text);
     }
 
-    private static Failure notAServer(Response response, String what) {
+    /// Classifies a response without the API's envelope. A gateway, such as a reverse proxy, sends
+    /// its own 5xx page when it loses the server's answer, so a change may have taken effect.
+    private Failure withoutEnvelope(Response response, String what) {
+        if (!request.isReading() && response.code() >= HTTP_SERVER_ERROR) {
+            return new Failure.ConnectionLost("HTTP " + response.code());
+        }
         var type = response.header("Content-Type");
         return new Failure.NotAServer(
                 what + ", HTTP " + response.code() + (type == null ? "" : ", " + type));

@@ -26,7 +26,7 @@ public sealed interface Failure {
     record NoAnswer() implements Failure {}
 
     /// The connection broke before the answer was complete: usually the daemon stopped. Whether a
-    /// change was made is unknown.
+    /// change was made is unknown. Also stands for a gateway's 5xx response to a change.
     record ConnectionLost(String detail) implements Failure {}
 
     /// The service at the endpoint is not an Incus or LXD server.

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Answers of servers that are broken, hostile, or something else.
@@ -87,6 +88,24 @@ class OddAnswersTest {
                         .build());
         var failure = Failures.of(Failure.NotAServer.class, () -> client.cluster().get());
         assertThat(failure.detail()).contains("502").contains("text/html");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "502, <h1>Bad Gateway</h1>, true",
+        "503, '', true",
+        "504, {\"message\":\"timeout\"}, true",
+        "413, <h1>Request Entity Too Large</h1>, false",
+        "500, '{\"type\":\"error\",\"error\":\"Member is busy\"}', false"
+    })
+    void leavesAChangeOpenOnlyIfAGatewayHasFailed(int status, String body, boolean unknown) {
+        server.answers(status, body);
+
+        var failure = Failures.of(() -> client.members().remove("m4", false));
+
+        assertThat(failure.isOutcomeUnknown()).isEqualTo(unknown);
+        assertThat(failure).hasMessageContaining(Integer.toString(status));
+        assertThat(server.requests()).isOne();
     }
 
     @Test
