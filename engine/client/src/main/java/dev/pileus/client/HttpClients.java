@@ -123,7 +123,19 @@ final class HttpClients implements AutoCloseable {
     /// Returns a client that opens a new connection per request, for requests that must not be sent
     /// twice. If a pooled connection had been closed unnoticed, the outcome would be unknown.
     OkHttpClient clientForChanges(Endpoint endpoint) {
-        return client(endpoint).newBuilder().connectionPool(unpooled).build();
+        return client(endpoint)
+                .newBuilder()
+                .connectionPool(unpooled)
+                .addNetworkInterceptor(HttpClients::withoutRetryAfter)
+                .build();
+    }
+
+    /// OkHttp resends a request after a 503 with `Retry-After: 0`, even with retries disabled.
+    private static Response withoutRetryAfter(Interceptor.Chain chain) throws IOException {
+        var response = chain.proceed(chain.request());
+        return response.code() == HttpURLConnection.HTTP_UNAVAILABLE
+                ? response.newBuilder().removeHeader("Retry-After").build()
+                : response;
     }
 
     /// Registers a stream to be closed together with this object.

@@ -109,6 +109,16 @@ class OddAnswersTest {
     }
 
     @Test
+    void sendsAChangeOnceEvenIfAGatewayAsksForARetry() {
+        var busy = new MockResponse.Builder().code(503).addHeader("Retry-After", "0").build();
+        server.answers(busy, busy);
+
+        Failures.of(Failure.ConnectionLost.class, () -> client.members().remove("m4", false));
+
+        assertThat(server.requests()).isOne();
+    }
+
+    @Test
     void refusesTenMegabytesOfGarbage() {
         server.answers(200, "x".repeat(10_000_000));
         Failures.of(Failure.NotAServer.class, () -> client.cluster().get());
