@@ -8,9 +8,9 @@ import dev.pileus.client.OperationCalls.OperationOutcome;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.internal.readback.LostAnswers;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.DoubleConsumer;
 
@@ -18,9 +18,6 @@ import java.util.function.DoubleConsumer;
 public final class OperationWaiter {
     /// How long to wait for an operation between two checks for cancellation.
     private static final Duration SLICE = Duration.ofSeconds(3);
-
-    private static final Phrase SLOW = Phrase.of("plan.slow");
-    private static final Phrase FORGOTTEN = Phrase.of("plan.forgotten");
 
     private OperationWaiter() {}
 
@@ -56,19 +53,16 @@ public final class OperationWaiter {
             case OperationOutcome.Failed(var _, var words) ->
                     throw new FailedException(
                             cancelled ? Phrase.of("plan.stopped") : Phrase.verbatim(words));
-            case OperationOutcome.StillRunning _ -> throw new FailedException(SLOW);
+            case OperationOutcome.StillRunning _ -> throw unfinished("plan.slow", operation);
             case OperationOutcome.Succeeded(var ended) -> Optional.of(ended);
-            case OperationOutcome.Forgotten _ -> throw new FailedException(FORGOTTEN);
+            case OperationOutcome.Forgotten _ -> throw unfinished("plan.forgotten", operation);
         };
     }
 
-    /// Returns whether a wait has failed before the end of its operation was seen.
-    static boolean isUnfinished(RuntimeException failure) {
-        return switch (failure) {
-            case ClientException unread -> unread.request().startsWith("GET /1.0/operations/");
-            case FailedException failed -> List.of(SLOW, FORGOTTEN).contains(failed.words());
-            default -> false;
-        };
+    private static FailedException unfinished(String key, Operation operation) {
+        var failure = new FailedException(Phrase.of(key));
+        failure.initCause(new LostAnswers.UnfinishedException(operation.id()));
+        return failure;
     }
 
     private static void tell(Operation operation, DoubleConsumer share) {

@@ -7,6 +7,7 @@ import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.LostAnswers;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.readback.ServerChange;
@@ -155,7 +156,9 @@ final class StepExecutor {
 
     private void failed(
             StepPlan.Step step, RuntimeException cause, Optional<Phrase> result, Phrase words) {
-        if (result.isEmpty() && step.task() instanceof ServerChange && mayHaveTakenEffect(cause)) {
+        if (result.isEmpty()
+                && step.task() instanceof ServerChange
+                && LostAnswers.mayHaveTakenEffect(cause)) {
             unknown(step, cause, words);
         } else {
             report(step, cause, "plan.stage.failed", result.orElse(plan.failure(step)), words);
@@ -177,14 +180,6 @@ final class StepExecutor {
         progress.failed(cause);
         tell(step, new State(Phrase.of(stage), Tone.DANGER));
         failures.add(new Remark(Tone.DANGER, headline, words));
-    }
-
-    private static boolean mayHaveTakenEffect(RuntimeException failure) {
-        return (failure instanceof ClientException lost && lost.isOutcomeUnknown())
-                || OperationWaiter.isUnfinished(failure)
-                || (failure instanceof StepPlan.FailedException
-                        && failure.getCause() instanceof RuntimeException cause
-                        && mayHaveTakenEffect(cause));
     }
 
     private void tell(StepPlan.Step step, State state) {

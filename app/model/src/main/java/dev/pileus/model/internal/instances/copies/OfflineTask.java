@@ -2,9 +2,7 @@ package dev.pileus.model.internal.instances.copies;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceState.InstanceStateChange;
-import dev.pileus.client.Accepted;
 import dev.pileus.client.ClientException;
-import dev.pileus.client.OperationCalls.OperationOutcome;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan.FailedException;
@@ -12,6 +10,7 @@ import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.internal.expected.ExpectedInstance;
 import dev.pileus.model.internal.exports.ProgressTask;
 import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.LostAnswers;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
@@ -61,15 +60,15 @@ record OfflineTask(InstanceKey instance, Instant createdAt, Power power, DiskOpe
         if (stops) {
             stop(server);
         }
-        Accepted accepted = new Accepted.Done();
         try {
             if (Task.isStopped()) {
                 throw new FailedException(Phrase.of("plan.stopped"));
             }
-            accepted = operation.begin(server, instance);
+            var accepted = operation.begin(server, instance);
             OperationWaiter.finish(server, accepted, TIMEOUT, share);
         } catch (ClientException | FailedException failure) {
-            if (!hasEnded(server, accepted, failure)) {
+            // A start during a move would write to the disk that the server is about to delete.
+            if (LostAnswers.mayHaveTakenEffect(failure)) {
                 throw failed(stops ? "copies.unknown.stopped" : "copies.unknown", failure);
             }
             throw stops ? startAgain(server, failure) : failure;
@@ -86,21 +85,6 @@ record OfflineTask(InstanceKey instance, Instant createdAt, Power power, DiskOpe
             change(server, instance, "stop");
         } catch (ClientException | FailedException failure) {
             throw failed("copies.notStopped", failure);
-        }
-    }
-
-    /// Returns whether the server is known to have left the disk alone by now. A start during a
-    /// move would write to the disk that the server is about to delete.
-    private static boolean hasEnded(ServerApi server, Accepted accepted, RuntimeException failure) {
-        if (failure instanceof ClientException lost) {
-            return accepted instanceof Accepted.Done && !lost.isOutcomeUnknown();
-        }
-        try {
-            return !(accepted instanceof Accepted.Running(var running))
-                    || server.operations().await(running, Duration.ofSeconds(1))
-                            instanceof OperationOutcome.Failed;
-        } catch (ClientException lost) {
-            return false;
         }
     }
 
