@@ -151,7 +151,7 @@ public final class MaintenanceRun {
                     case Accepted.Running(var operation) -> follow(operation);
                 };
             } catch (ClientException e) {
-                LOG.warn("{} on {} was not begun", e.request(), e.endpoint(), e);
+                LOG.warn("{} on {} failed", e.request(), e.endpoint(), e);
                 return mayHaveBegun(e.failure()) ? find(e) : notBegun(e);
             }
         }
@@ -181,14 +181,14 @@ public final class MaintenanceRun {
         }
 
         /// Searches the running operations after a lost response, since the request may have been
-        /// accepted.
+        /// accepted. Finding none proves nothing: the operation may have ended already.
         private Ending find(ClientException lost) {
             try {
                 return server.operations().list().stream()
                         .filter(this::isOurs)
                         .findFirst()
                         .map(this::follow)
-                        .orElseGet(() -> notBegun(lost));
+                        .orElseGet(this::unseen);
             } catch (ClientException alsoLost) {
                 lost.addSuppressed(alsoLost);
                 return unseen();

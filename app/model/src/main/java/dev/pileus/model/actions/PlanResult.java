@@ -59,7 +59,7 @@ public record PlanResult(Plan plan, Ending ending, List<InstanceResult> instance
         record Failed(String request, String words) implements Ending {}
 
         /// The request was not delivered or was refused. No operation was started, unless the
-        /// connection broke during the request.
+        /// thread was interrupted during the request.
         record NotBegun(String request, String endpoint, Failure failure) implements Ending {}
 
         /// The member being evacuated or restored went offline during the operation.

@@ -3,7 +3,6 @@ package dev.pileus.model.actions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.pileus.client.Failure;
 import dev.pileus.model.actions.PlanResult.Ending;
 import dev.pileus.model.actions.PlanResult.InstanceResult;
 import dev.pileus.model.plan.EvacuationMode;
@@ -62,19 +61,14 @@ class MaintenanceRunTest {
     }
 
     @Test
-    void saysThatNothingBeganWhenNobodyKnowsOfIt() {
+    void leavesTheEndOpenIfNoOperationRunsAfterALostAnswer() {
         server.losesAnswers(STATE, 1)
                 .answers(OPERATIONS, "{}")
                 .answers(MEMBERS, ONLINE)
                 .answers(INSTANCES, NOT_MOVED);
         var result = carryOut(Duration.ZERO);
 
-        assertThat(result.ending())
-                .isInstanceOfSatisfying(
-                        Ending.NotBegun.class,
-                        notBegun ->
-                                assertThat(notBegun.failure())
-                                        .isInstanceOf(Failure.ConnectionLost.class));
+        assertThat(result.ending()).isEqualTo(new Ending.Unseen("POST " + STATE));
         assertThat(result.instances())
                 .extracting(InstanceResult::verdict)
                 .containsExactly(InstanceResult.Verdict.NOT_MOVED);
