@@ -14,7 +14,7 @@ import dev.pileus.model.text.Remark;
 import java.util.List;
 import java.util.Set;
 
-/// Moves one instance. If it is stopped for the move, it is started again even if the move fails.
+/// Moves one instance, through a [Relocation].
 ///
 /// @param cautions those of the plan, whose announced losses are no differences
 record InstanceMoveTask(Move move, List<Remark> cautions) implements Task, Expecting {

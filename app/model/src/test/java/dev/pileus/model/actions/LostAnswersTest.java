@@ -34,6 +34,8 @@ class LostAnswersTest {
     private static final String UNKNOWN = "plan.unanswered";
     private static final String REMOVAL = "DELETE /1.0/cluster/members/m4";
     private static final String STATE = "POST /1.0/cluster/members/m4/state";
+    private static final String POWER = "PUT /1.0/instances/web/state";
+    private static final String MOVE = "POST /1.0/instances/web@m2";
     private static final String WAIT = "/1.0/operations/op/wait";
     private static final String RUNNING = "{\"id\":\"op\",\"status_code\":103}";
 
@@ -114,14 +116,37 @@ class LostAnswersTest {
     }
 
     @Test
-    void aMoveIsUnknownIfItsAnswerIsLostAndTheStartFails() {
-        server.answers("PUT /1.0/instances/web/state", "{}")
-                .refuses("PUT /1.0/instances/web/state", 500, "Instance is busy")
-                .losesAnswers("POST /1.0/instances/web@m2", 1);
-        var move = new Relocation(new InstanceKey("default", "web"), "m2", 30);
+    void aMoveWhoseAnswerIsLostStartsNothing() {
+        server.answers(POWER, "{}").losesAnswers(MOVE, 1);
 
-        assertThat(run(new Sample(move::moveWithRestart)).text())
-                .contains(UNKNOWN, "members.move.leftStopped");
+        assertThat(run(move()).text()).contains(UNKNOWN, "copies.unknown.stopped");
+        assertThat(powerChanges()).singleElement().asString().contains("stop");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"404, Operation not found", "503, no leader"})
+    void aMoveWhoseEndIsNotSeenStartsNothing(int status, String error) {
+        server.answers(POWER, "{}").begins(MOVE, RUNNING).refuses(WAIT, status, error);
+
+        assertThat(run(move()).text()).contains(UNKNOWN, "copies.unknown.stopped");
+        assertThat(powerChanges()).singleElement().asString().contains("stop");
+    }
+
+    @Test
+    void aFailedMoveTriesToStartTheInstanceAgain() {
+        server.answers(POWER, "{}").refuses(POWER, 500, "Instance is busy");
+        server.begins(MOVE, RUNNING).answers(WAIT, RUNNING.replace("103", "400"));
+
+        assertThat(run(move()).text()).contains("members.move.leftStopped").doesNotContain(UNKNOWN);
+        assertThat(powerChanges()).hasSize(2).last().asString().contains("start");
+    }
+
+    @Test
+    void aShutdownWhoseAnswerIsLostIsNotForced() {
+        server.losesAnswers(POWER, 1);
+
+        assertThat(run(move()).text()).contains(UNKNOWN);
+        assertThat(powerChanges()).hasSize(1);
     }
 
     @Test
@@ -186,6 +211,15 @@ class LostAnswersTest {
         var members = image.members().stream().map(MemberImage::member).toList();
         server.answers("GET /1.0/cluster", "{\"enabled\":true}")
                 .answers("GET /1.0/cluster/members", Json.mapper().writeValueAsString(members));
+    }
+
+    private List<String> powerChanges() {
+        return server.requests().stream().filter(one -> one.startsWith(POWER)).toList();
+    }
+
+    private static Sample move() {
+        var move = new Relocation(new InstanceKey("default", "web"), "m2", 30);
+        return new Sample(move::moveWithRestart);
     }
 
     private static MemberRemoval removal() {

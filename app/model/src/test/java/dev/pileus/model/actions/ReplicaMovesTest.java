@@ -52,6 +52,16 @@ class ReplicaMovesTest {
     }
 
     @Test
+    void anInstanceThatMayBeLeavingKeepsItsMark() {
+        server.answers(DB1 + "/state", "{}")
+                .losesAnswers("POST " + DB1 + "@m2", 1)
+                .answers(DB1, db1("m1", MARK));
+
+        assertThat(failure(false)).contains("may still be working on db1");
+        assertThat(updates()).singleElement().asString().contains(MARK);
+    }
+
+    @Test
     void anInstanceThatHasLeftKeepsItsMark() {
         server.answers(DB1 + "/state", "{}")
                 .refuses(DB1 + "/state", 500, "No start")

@@ -7,10 +7,12 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.internal.readback.LostAnswers;
 import dev.pileus.model.internal.readiness.ReadinessCheck;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -22,13 +24,16 @@ public record Relocation(InstanceKey instance, String target, int secondsToStop)
 
     private static final Duration TIMEOUT = Duration.ofHours(6);
 
-    /// Stops, moves and starts the instance. It is started again even if the move fails.
+    /// Stops, moves and starts the instance. It is started again if the move fails, but not while
+    /// the move may still be running: a start can abort it.
     public void moveWithRestart(ServerApi server) {
         stop(server);
         try {
             move(server, false);
         } catch (ClientException | FailedException failure) {
-            throw startedAgain(server, failure);
+            throw LostAnswers.mayHaveTakenEffect(failure)
+                    ? keptStopped(failure)
+                    : startedAgain(server, failure);
         }
         startOnTarget(server);
     }
@@ -67,6 +72,14 @@ public record Relocation(InstanceKey instance, String target, int secondsToStop)
         ScopedValue.where(Task.STOPPED, () -> false).run(() -> change(server, "start", false));
     }
 
+    private FailedException keptStopped(RuntimeException lost) {
+        var advice = Phrase.of("copies.unknown.stopped", instance.title());
+        var words = List.of(advice, FailedException.wordsOf(lost));
+        var failure = new FailedException(new Phrase.Joined(" ", words));
+        failure.initCause(lost);
+        return failure;
+    }
+
     /// Starts the instance on its source after a failed move and returns the exception to throw,
     /// which also reports a failed start.
     private RuntimeException startedAgain(ServerApi server, RuntimeException failure) {
@@ -94,7 +107,7 @@ public record Relocation(InstanceKey instance, String target, int secondsToStop)
         try {
             change(server, "stop", false);
         } catch (ClientException | FailedException stubborn) {
-            if (Task.isStopped()) {
+            if (Task.isStopped() || LostAnswers.mayHaveTakenEffect(stubborn)) {
                 throw stubborn;
             }
             change(server, "stop", true);
