@@ -119,7 +119,7 @@ class LostAnswersTest {
     void aMoveWhoseAnswerIsLostStartsNothing() {
         server.answers(POWER, "{}").losesAnswers(MOVE, 1);
 
-        assertThat(run(move()).text()).contains(UNKNOWN, "copies.unknown.stopped");
+        assertThat(run(move()).text()).contains(UNKNOWN, "members.move.keptStopped");
         assertThat(powerChanges()).singleElement().asString().contains("stop");
     }
 
@@ -128,7 +128,7 @@ class LostAnswersTest {
     void aMoveWhoseEndIsNotSeenStartsNothing(int status, String error) {
         server.answers(POWER, "{}").begins(MOVE, RUNNING).refuses(WAIT, status, error);
 
-        assertThat(run(move()).text()).contains(UNKNOWN, "copies.unknown.stopped");
+        assertThat(run(move()).text()).contains(UNKNOWN, "members.move.keptStopped");
         assertThat(powerChanges()).singleElement().asString().contains("stop");
     }
 
@@ -145,8 +145,23 @@ class LostAnswersTest {
     void aShutdownWhoseAnswerIsLostIsNotForced() {
         server.losesAnswers(POWER, 1);
 
-        assertThat(run(move()).text()).contains(UNKNOWN);
+        assertThat(run(move()).text()).contains("sample.failed", "members.move.mayBeStopped");
         assertThat(powerChanges()).hasSize(1);
+    }
+
+    @Test
+    void aStartOnTheTargetIsUnknownIfItsAnswerIsLost() {
+        server.answers(POWER, "{}").losesAnswers(POWER, 1).answers(MOVE, "{}");
+
+        assertThat(run(move()).text()).contains("members.move.startUnknown");
+    }
+
+    @Test
+    void aStartAfterARefusedMoveIsUnknownIfItsAnswerIsLost() {
+        server.answers(POWER, "{}").losesAnswers(POWER, 1).refuses(MOVE, 500, "No space");
+
+        assertThat(run(move()).text())
+                .contains("sample.failed", "members.move.mayBeStopped", "No space");
     }
 
     @Test

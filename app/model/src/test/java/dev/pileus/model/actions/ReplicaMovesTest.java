@@ -52,12 +52,20 @@ class ReplicaMovesTest {
     }
 
     @Test
+    void anUnansweredStopTakesTheMarkBack() {
+        server.losesAnswers(DB1 + "/state", 1).answers(DB1, db1("m1", MARK));
+
+        assertThat(failure(false)).contains("db1 may be stopped");
+        assertThat(updates()).extracting(one -> one.contains(MARK)).containsExactly(true, false);
+    }
+
+    @Test
     void anInstanceThatMayBeLeavingKeepsItsMark() {
         server.answers(DB1 + "/state", "{}")
                 .losesAnswers("POST " + DB1 + "@m2", 1)
                 .answers(DB1, db1("m1", MARK));
 
-        assertThat(failure(false)).contains("may still be working on db1");
+        assertThat(failure(false)).contains("may still be moving db1");
         assertThat(updates()).singleElement().asString().contains(MARK);
     }
 

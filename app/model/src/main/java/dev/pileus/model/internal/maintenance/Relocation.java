@@ -12,7 +12,6 @@ import dev.pileus.model.internal.readiness.ReadinessCheck;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -27,12 +26,19 @@ public record Relocation(InstanceKey instance, String target, int secondsToStop)
     /// Stops, moves and starts the instance. It is started again if the move fails, but not while
     /// the move may still be running: a start can abort it.
     public void moveWithRestart(ServerApi server) {
-        stop(server);
+        try {
+            stop(server);
+        } catch (ClientException | FailedException failure) {
+            // Passes no cause on, since the move is not in doubt: it was never requested.
+            throw LostAnswers.mayHaveTakenEffect(failure)
+                    ? new FailedException(advice("members.move.mayBeStopped", failure))
+                    : failure;
+        }
         try {
             move(server, false);
         } catch (ClientException | FailedException failure) {
             throw LostAnswers.mayHaveTakenEffect(failure)
-                    ? keptStopped(failure)
+                    ? failed("members.move.keptStopped", failure)
                     : startedAgain(server, failure);
         }
         startOnTarget(server);
@@ -42,9 +48,12 @@ public record Relocation(InstanceKey instance, String target, int secondsToStop)
         try {
             start(server);
         } catch (ClientException | FailedException failure) {
+            var key =
+                    LostAnswers.mayHaveTakenEffect(failure)
+                            ? "members.move.startUnknown"
+                            : "members.move.notStarted";
             throw new FailedException(
-                    Phrase.of("members.move.notStarted", instance.title(), target),
-                    FailedException.wordsOf(failure));
+                    Phrase.of(key, instance.title(), target), FailedException.wordsOf(failure));
         }
     }
 
@@ -72,12 +81,14 @@ public record Relocation(InstanceKey instance, String target, int secondsToStop)
         ScopedValue.where(Task.STOPPED, () -> false).run(() -> change(server, "start", false));
     }
 
-    private FailedException keptStopped(RuntimeException lost) {
-        var advice = Phrase.of("copies.unknown.stopped", instance.title());
-        var words = List.of(advice, FailedException.wordsOf(lost));
-        var failure = new FailedException(new Phrase.Joined(" ", words));
-        failure.initCause(lost);
+    private FailedException failed(String key, RuntimeException cause) {
+        var failure = new FailedException(advice(key, cause));
+        failure.initCause(cause);
         return failure;
+    }
+
+    private Phrase advice(String key, RuntimeException failure) {
+        return Phrase.of(key, instance.title(), FailedException.wordsOf(failure));
     }
 
     /// Starts the instance on its source after a failed move and returns the exception to throw,
@@ -87,11 +98,11 @@ public record Relocation(InstanceKey instance, String target, int secondsToStop)
             start(server);
             return failure;
         } catch (ClientException | FailedException stopped) {
-            var words = FailedException.wordsOf(failure);
-            var leftStopped =
-                    new FailedException(
-                            Phrase.of("members.move.leftStopped", instance.title(), words));
-            leftStopped.initCause(failure);
+            var key =
+                    LostAnswers.mayHaveTakenEffect(stopped)
+                            ? "members.move.mayBeStopped"
+                            : "members.move.leftStopped";
+            var leftStopped = failed(key, failure);
             leftStopped.addSuppressed(stopped);
             return leftStopped;
         }
