@@ -3,6 +3,7 @@ package dev.pileus.desktop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.pileus.api.MemberStatus;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
@@ -145,6 +146,8 @@ class InterruptedChangesIT {
             window.act("instance.copy", WEB);
             window.type("#instance-name", "twin");
             cluster.killDaemon(home);
+            // While the member is listed as Online, Incus may hold the request until it times out.
+            cluster.awaitStatus(home, MemberStatus.OFFLINE);
             window.click("#wizard-next");
             window.awaitNotice("twin was not created.");
             window.revive(cluster, home);
