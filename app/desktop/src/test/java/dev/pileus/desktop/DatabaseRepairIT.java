@@ -323,7 +323,7 @@ class DatabaseRepairIT {
 
     private static void triesAgainAfter(String failure, LiveConsole window) {
         window.awaitNotice(failure);
-        new SceneRobot().clickOn("Details");
+        window.openDetails();
         window.awaitRetry();
         window.dismissNotices();
         window.click("#plan-acknowledgement");

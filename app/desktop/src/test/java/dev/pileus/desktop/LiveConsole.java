@@ -43,7 +43,10 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import javafx.scene.Node;
+import javafx.scene.Parent;
 import javafx.scene.control.Button;
+import javafx.scene.control.Label;
 import org.jspecify.annotations.Nullable;
 
 /// A console with its window on a real cluster, and hands to use it.
@@ -314,9 +317,34 @@ final class LiveConsole extends TestWindow {
                                 && saidIn("#plan-run").getFirst().matches("Try (the rest )?again"));
     }
 
+    /// Presses "Details" on the newest of the [#notices] that offers it. The notice of a lost
+    /// connection has the same button and can appear at any time, so finding and pressing are one
+    /// step.
+    void openDetails() {
+        awaitShown("a notice with details", () -> FxThread.ask(this::pressDetails));
+        Desktop.settle();
+    }
+
+    private boolean pressDetails() {
+        var connection = texts(LiveConsole::isAboutConnection);
+        var bars = ((Parent) node("#notices")).getChildrenUnmodifiable();
+        var details =
+                bars.stream()
+                        .filter(Node::isVisible)
+                        .filter(bar ->
+                                bar.lookup(".label") instanceof Label text
+                                        && !connection.contains(text.getText()))
+                        .flatMap(bar -> bar.lookupAll(".button").stream())
+                        .map(Button.class::cast)
+                        .filter(button -> button.getText().equals("Details"))
+                        .findFirst();
+        details.ifPresent(Button::fire);
+        return details.isPresent();
+    }
+
     /// Has the rest done of what has failed, from the notice that tells so.
     void tryTheRestAgain() {
-        robot().clickOn("Details");
+        openDetails();
         awaitRetry();
         dismissNotices();
         click("#plan-run");
