@@ -61,7 +61,7 @@ class ClusterTransferIT {
             tokyo.client("config", "set", "web", "user.late=1");
             run(window);
             window.awaitNotice("has changed since the plan was made");
-            window.robot().clickOn("Details");
+            window.openDetails();
             window.awaitRetry();
             window.dismissNotices();
             window.awaitSaid("Nothing was sent to osaka");

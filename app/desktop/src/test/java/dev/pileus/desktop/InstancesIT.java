@@ -130,7 +130,7 @@ class InstancesIT {
         window.awaitNotice("twin did not start.");
         awaitInstance(window, Instance::isRunning);
         Files.createDirectory(folder);
-        new SceneRobot().clickOn("Details");
+        window.openDetails();
         window.awaitRetry();
         window.photograph("instances-rest-" + cluster.getClass().getSimpleName());
         window.dismissNotices();
@@ -154,7 +154,7 @@ class InstancesIT {
         window.click("#plan-run");
         window.awaitNotice("twin did not restart.");
         Files.createDirectory(folder);
-        new SceneRobot().clickOn("Details");
+        window.openDetails();
         window.awaitSaid("Restart twin");
         window.dismissNotices();
         window.click("#plan-run");

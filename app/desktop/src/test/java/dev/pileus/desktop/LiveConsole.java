@@ -326,6 +326,9 @@ final class LiveConsole extends TestWindow {
     }
 
     private boolean pressDetails() {
+        if (console.shell().dialog().get().isPresent()) {
+            return false; // it covers the notices
+        }
         var connection = texts(LiveConsole::isAboutConnection);
         var bars = ((Parent) node("#notices")).getChildrenUnmodifiable();
         var details =

@@ -32,7 +32,6 @@ class MembershipIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @TempDir private Path settings;
-    private final SceneRobot robot = new SceneRobot();
 
     @Test
     @DefaultRun
@@ -139,7 +138,7 @@ class MembershipIT {
                 window.click("#plan-run");
                 window.awaitNotice("custom volumes: late");
                 window.photograph("removal-refused-" + product);
-                robot.clickOn("Details");
+                window.openDetails();
                 window.awaitRetry();
                 window.photograph("removal-again-" + product);
                 window.click("#plan-run");
