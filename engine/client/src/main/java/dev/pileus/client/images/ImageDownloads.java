@@ -2,6 +2,7 @@ package dev.pileus.client.images;
 
 import dev.pileus.api.Json;
 import dev.pileus.api.NewImage;
+import dev.pileus.base.internal.TimeSlice;
 import dev.pileus.client.HostAddress;
 import dev.pileus.client.ProxySettings;
 import dev.pileus.trust.Fingerprint;
@@ -261,10 +262,12 @@ public final class ImageDownloads {
     static long write(InputStream from, Path to, long before, LongConsumer progress)
             throws IOException {
         long done = before;
+        var slice = new TimeSlice();
         try (var file = Files.newOutputStream(to)) {
             var piece = new byte[PIECE];
             for (int count = from.read(piece); count >= 0; count = from.read(piece)) {
                 file.write(piece, 0, count);
+                slice.pauseIfSpent();
                 done += count;
                 progress.accept(done);
             }

@@ -1,11 +1,8 @@
 package dev.pileus.client.images;
 
-import dev.pileus.base.internal.Retry;
+import dev.pileus.base.internal.TimeSlice;
 import dev.pileus.client.images.internal.CatalogEntry;
-import java.io.FilterInputStream;
-import java.io.IOException;
 import java.io.InputStream;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -62,7 +59,9 @@ final class SimpleStreamsCatalog {
     /// @param prefix the fingerprint prefix for [Product#matches]
     /// @throws tools.jackson.core.JacksonException if the stream fails or is not a catalog
     static void read(InputStream catalog, String prefix, Consumer<Product> products) {
-        try (var parser = JSON.createParser(ObjectReadContext.empty(), new Yielding(catalog))) {
+        // A compressed catalog can arrive faster than it is parsed, so reading may never block.
+        try (var parser =
+                JSON.createParser(ObjectReadContext.empty(), TimeSlice.reading(catalog))) {
             if (parser.nextToken() != JsonToken.START_OBJECT) {
                 throw new StreamReadException(parser, "Not an object");
             }
@@ -72,32 +71,6 @@ final class SimpleStreamsCatalog {
                     reader.fields(_ -> products.accept(reader.product()));
                 }
             });
-        }
-    }
-
-    /// Lets other virtual threads run after each MiB. A compressed catalog can arrive faster than
-    /// it is parsed, and its reader would then keep a carrier thread to the end.
-    private static final class Yielding extends FilterInputStream {
-        private static final int SLICE_BYTES = 1 << 20;
-        private static final Duration PAUSE = Duration.ofNanos(100_000);
-
-        private int sincePause;
-
-        Yielding(InputStream stream) {
-            super(stream);
-        }
-
-        @Override
-        public int read(byte[] bytes, int offset, int length) throws IOException {
-            if (sincePause >= SLICE_BYTES) {
-                sincePause = 0;
-                // Parks instead of calling Thread.yield, after which the carrier mostly runs the
-                // same virtual thread again.
-                Retry.pause(PAUSE);
-            }
-            int count = super.read(bytes, offset, length);
-            sincePause += Math.max(0, count);
-            return count;
         }
     }
 

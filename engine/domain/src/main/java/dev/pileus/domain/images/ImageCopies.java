@@ -1,6 +1,7 @@
 package dev.pileus.domain.images;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.base.internal.TimeSlice;
 import dev.pileus.database.Database;
 import dev.pileus.database.Reader;
 import dev.pileus.domain.Parallel;
@@ -158,7 +159,10 @@ public final class ImageCopies {
     }
 
     private boolean take(Member from, String fingerprint, String part, Path into) {
-        return peers.fetch(from, new Read(fingerprint, part), body -> Files.copy(body, into));
+        return peers.fetch(
+                from,
+                new Read(fingerprint, part),
+                body -> Files.copy(TimeSlice.reading(body), into));
     }
 
     /// Registers the handlers for other members' requests to fetch, delete and read image files.

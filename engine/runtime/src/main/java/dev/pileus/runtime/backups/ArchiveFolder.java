@@ -2,6 +2,7 @@ package dev.pileus.runtime.backups;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.base.internal.DurableFiles;
+import dev.pileus.base.internal.TimeSlice;
 import dev.pileus.domain.backups.Archives;
 import dev.pileus.domain.backups.Archives.ArchiveWriter;
 import dev.pileus.domain.backups.Archives.UploadedArchive;
@@ -77,7 +78,7 @@ public final class ArchiveFolder implements Archives {
             throw unstored(e);
         }
         try (var output = new SparingOutput(upload.file())) {
-            body.transferTo(output);
+            TimeSlice.reading(body).transferTo(output);
             return upload;
         } catch (IOException e) {
             upload.close();

@@ -3,6 +3,7 @@ package dev.pileus.runtime.images;
 import dev.pileus.api.ApiException;
 import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.base.internal.Sha256;
+import dev.pileus.base.internal.TimeSlice;
 import dev.pileus.domain.images.ImageFiles;
 import dev.pileus.domain.images.ImageFiles.ImageFile;
 import dev.pileus.domain.images.ImageFiles.ImageUpload;
@@ -229,13 +230,6 @@ public final class ImageFolder implements ImageFiles {
         private static final int BUFFER = 1 << 16;
         private static final int PERCENT = 100;
 
-        /// Yields the carrier thread: hashing never blocks, and would starve the virtual threads
-        /// that serve requests.
-        @SuppressWarnings("ThreadPriorityCheck")
-        private static void yieldCarrier() {
-            Thread.yield();
-        }
-
         /// Computes the SHA-256 and the total size of an image's files.
         ///
         /// @param progress receives a message each time the percentage increases
@@ -250,12 +244,11 @@ public final class ImageFolder implements ImageFiles {
                 var read = 0L;
                 var buffer = new byte[BUFFER];
                 for (var file : files) {
-                    try (var stream = Files.newInputStream(file)) {
+                    try (var stream = TimeSlice.reading(Files.newInputStream(file))) {
                         for (var count = stream.read(buffer);
                                 count >= 0;
                                 count = stream.read(buffer)) {
                             digest.update(buffer, 0, count);
-                            yieldCarrier();
                             read += count;
                             var percent = read * PERCENT / total;
                             if (percent > told && total > BUFFER) {

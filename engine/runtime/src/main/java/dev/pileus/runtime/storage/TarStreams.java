@@ -2,6 +2,7 @@ package dev.pileus.runtime.storage;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.base.internal.Sha256;
+import dev.pileus.base.internal.TimeSlice;
 import dev.pileus.runtime.HostPipe;
 import dev.pileus.runtime.LiveTar;
 import dev.pileus.runtime.apparmor.internal.ArchiveSandbox;
@@ -104,12 +105,14 @@ public final class TarStreams {
     /// that cannot be read.
     public long size(Path folder) {
         var sum = new AtomicLong();
+        var slice = new TimeSlice();
         try {
             Files.walkFileTree(
                     folder,
                     new SimpleFileVisitor<>() {
                         @Override
                         public FileVisitResult visitFile(Path file, BasicFileAttributes facts) {
+                            slice.pauseIfSpent();
                             sum.addAndGet(facts.isRegularFile() ? facts.size() : 0);
                             return FileVisitResult.CONTINUE;
                         }

@@ -2,11 +2,10 @@ package dev.pileus.server.http;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.base.internal.Deadline;
-import dev.pileus.base.internal.Retry;
+import dev.pileus.base.internal.TimeSlice;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -17,11 +16,6 @@ import tools.jackson.databind.node.ObjectNode;
 public final class Listing {
     /// The time limit for filtering one list.
     private static final Duration LONGEST = Duration.ofSeconds(20);
-
-    /// How long filtering a list may run before it pauses briefly to let other requests run.
-    private static final Duration SLICE = Duration.ofMillis(10);
-
-    private static final Duration PAUSE = Duration.ofNanos(100_000);
 
     private Listing() {}
 
@@ -70,17 +64,12 @@ public final class Listing {
         }
         var filter = Filter.parse(request.query("filter"));
         var end = Deadline.in(LONGEST);
-        var resumed = new AtomicLong(System.nanoTime());
+        var slice = new TimeSlice();
         return object -> {
             if (end.passed()) {
                 throw new ApiException(400, "The filter takes too long: use a simpler one");
             }
-            if (System.nanoTime() - resumed.get() > SLICE.toNanos()) {
-                // Parks briefly to free the virtual thread's carrier for other requests, which
-                // `Thread.yield` mostly does not do.
-                Retry.pause(PAUSE);
-                resumed.set(System.nanoTime());
-            }
+            slice.pauseIfSpent();
             var fields = (ObjectNode) JsonCodec.tree(object);
             derived.apply(object).forEach(fields::put);
             return filter.chooses(fields);

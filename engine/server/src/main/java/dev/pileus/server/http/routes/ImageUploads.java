@@ -3,6 +3,7 @@ package dev.pileus.server.http.routes;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Image;
 import dev.pileus.api.NewImage;
+import dev.pileus.base.internal.TimeSlice;
 import dev.pileus.domain.images.ImageFiles.ImageUpload;
 import dev.pileus.domain.images.ImageImportService;
 import dev.pileus.domain.images.ImageRequest;
@@ -86,7 +87,7 @@ public final class ImageUploads {
                 return split(upload, request.files(upload.folder()));
             }
             try (var body = request.body()) {
-                var size = Files.copy(body, upload.metadata());
+                var size = Files.copy(TimeSlice.reading(body), upload.metadata());
                 if (size == 0) {
                     throw new ApiException(400, "Invalid request: it has no body");
                 }

@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.backup.run;
 
+import dev.pileus.base.internal.TimeSlice;
 import dev.pileus.model.internal.backup.store.ArchiveFormat;
 import java.io.IOException;
 import java.io.InputStream;
@@ -63,6 +64,7 @@ final class ArchiveWriting {
     /// Counts what is written, and makes a failure unchecked.
     private static final class Sink extends OutputStream {
         private final OutputStream target;
+        private final TimeSlice slice = new TimeSlice();
         private long count;
 
         Sink(OutputStream target) {
@@ -83,7 +85,6 @@ final class ArchiveWriting {
         }
 
         @Override
-        @SuppressWarnings("ThreadPriorityCheck") // virtual threads have no time slices
         public void write(byte[] bytes, int offset, int length) {
             try {
                 target.write(bytes, offset, length);
@@ -92,9 +93,7 @@ final class ArchiveWriting {
             }
             count += length;
             // Lets other virtual threads run, such as those that end a pause.
-            if (Thread.currentThread().isVirtual()) {
-                Thread.yield();
-            }
+            slice.pauseIfSpent();
         }
 
         @Override
