@@ -37,6 +37,11 @@ final class Transfer {
     private static final int SWITCHING_PROTOCOLS = 101;
     private static final int PIECE = 1 << 16;
 
+    /// How junixsocket reports the interrupt of a virtual thread, at times with its flag cleared.
+    /// The class is not public.
+    private static final String UNIX_INTERRUPT =
+            "org.newsclub.net.unix.SocketClosedByInterruptException";
+
     private final Calls calls;
     private final ApiRequest request;
     private final Endpoint endpoint;
@@ -259,6 +264,9 @@ final class Transfer {
     /// Converts a network exception to a [ClientException], classified by the stage that the
     /// transfer had reached.
     ClientException lost(IOException cause) {
+        if (cause.getClass().getName().equals(UNIX_INTERRUPT)) {
+            Thread.currentThread().interrupt();
+        }
         var wire = calls.transport().wire();
         var failure =
                 wire.isClosed() || Thread.currentThread().isInterrupted()
