@@ -18,6 +18,8 @@ final class ActivePools {
 
     /// Activates a pool unless it is active with these keys. A failure is tried again at the next
     /// call.
+    ///
+    /// @throws ApiException 400 if the pool has been removed from this host
     void activate(PoolDriver driver, String pool, Map<String, String> config) {
         pools.computeIfAbsent(pool, Activation::new).activate(driver, config);
     }
@@ -30,9 +32,19 @@ final class ActivePools {
                 .toList();
     }
 
-    /// Runs the deletion of a pool, while no other thread can activate it again.
+    /// Runs the deletion of a pool, and refuses to activate it from then until [#created]. The
+    /// database lists it a little longer, and a use would bring its directory or mount back.
     void delete(String pool, Runnable deletion) {
         pools.computeIfAbsent(pool, Activation::new).delete(deletion);
+    }
+
+    /// Notes that a pool has been set up on this host, perhaps under the name of a removed one.
+    void created(String pool) {
+        pools.computeIfAbsent(pool, Activation::new).removed = false;
+    }
+
+    boolean isRemoved(String pool) {
+        return pools.computeIfAbsent(pool, Activation::new).removed;
     }
 
     /// Deactivates all active pools. Failures are only logged.
@@ -45,12 +57,18 @@ final class ActivePools {
     private static final class Activation {
         private final String pool;
         private volatile @Nullable Active active;
+        private volatile boolean removed;
 
         Activation(String pool) {
             this.pool = pool;
         }
 
         synchronized void activate(PoolDriver driver, Map<String, String> config) {
+            if (removed) {
+                throw new ApiException(
+                        400,
+                        "Storage pool \"%s\" has been removed from this member".formatted(pool));
+            }
             var wanted = new Active(driver, config);
             if (!wanted.equals(active)) {
                 driver.activate(pool, config);
@@ -61,6 +79,7 @@ final class ActivePools {
         synchronized void delete(Runnable deletion) {
             try {
                 deletion.run();
+                removed = true;
             } finally {
                 active = null;
             }

@@ -164,6 +164,7 @@ final class PoolKind implements DefinitionKind {
     public Map<String, String> create(Definition pool, Map<String, String> config) {
         var own = Options.only(config, this::isMemberSpecific);
         own.putAll(available(pool.type()).create(pool.name(), config));
+        active.created(pool.name());
         own.values().removeIf(String::isEmpty);
         return own;
     }

@@ -215,7 +215,7 @@ public final class StoragePoolsService implements LocalPools {
                     var usage =
                             kind.driver(pool.type()).features().contains(PoolFeature.SHARED)
                                     ? TimedQuery.of(() -> usageOf(pool))
-                                    : Optional.of(usageOf(pool));
+                                    : usageUnlessRemoved(pool);
                     usage.ifPresent(known -> usages.put(pool.name(), known));
                 });
         return usages;
@@ -241,7 +241,9 @@ public final class StoragePoolsService implements LocalPools {
         all.putAll(kind.ownKeys(pool, config));
         var wanted = new NewDefinition(pool.name(), pool.driver(), "", all);
         kind.check(wanted);
-        return kind.available(pool.driver()).join(pool.name(), wanted.config());
+        var own = kind.available(pool.driver()).join(pool.name(), wanted.config());
+        active.created(pool.name());
+        return own;
     }
 
     /// Removes a pool that [#prepare] created on this host, after the join has failed.
@@ -267,6 +269,17 @@ public final class StoragePoolsService implements LocalPools {
     /// @param config the member-specific keys that [#prepare] returned, by pool
     public Batch join(Reader reader, long newcomer, Map<String, Map<String, String>> config) {
         return pools.join(reader, Scope.SERVER, newcomer, config);
+    }
+
+    private Optional<PoolUsage> usageUnlessRemoved(Definition pool) {
+        try {
+            return Optional.of(usageOf(pool));
+        } catch (ApiException e) {
+            if (active.isRemoved(pool.name())) {
+                return Optional.empty();
+            }
+            throw e;
+        }
     }
 
     private PoolUsage usageOf(Definition pool) {

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 final class FolderDriver implements PoolDriver {
     final Set<String> pools = new HashSet<>();
     Map<String, String> lastConfig = Map.of();
+    boolean busy;
     private final String folder;
 
     FolderDriver(String folder) {
@@ -38,7 +39,15 @@ final class FolderDriver implements PoolDriver {
     }
 
     @Override
+    public void activate(String pool, Map<String, String> config) {
+        pools.add(pool);
+    }
+
+    @Override
     public void delete(String pool, Map<String, String> config) {
+        if (busy) {
+            throw new ApiException(409, "Still mounted");
+        }
         pools.remove(pool);
     }
 
