@@ -13,6 +13,8 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /// Writes and renames files so that readers see the old or the new content, even after a power
 /// loss. Ignores interrupts. Windows cannot sync a directory, so there the last rename may be lost.
@@ -95,8 +97,33 @@ public final class DurableFiles {
         void run() throws IOException;
     }
 
-    /// Forces a file's content, or a directory's entries, to disk.
+    /// Forces a file's content, or a directory's entries, to disk. That can take minutes, for which
+    /// a virtual thread would keep its carrier, so it waits for a platform thread instead.
     public static void sync(Path path) throws IOException {
+        if (!Thread.currentThread().isVirtual()) {
+            force(path);
+            return;
+        }
+        var failure =
+                CompletableFuture.supplyAsync(
+                                () -> tryForce(path),
+                                Thread.ofPlatform().daemon().name("sync")::start)
+                        .join();
+        if (failure.isPresent()) {
+            throw failure.get();
+        }
+    }
+
+    private static Optional<IOException> tryForce(Path path) {
+        try {
+            force(path);
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(e);
+        }
+    }
+
+    private static void force(Path path) throws IOException {
         var isDirectory = Files.isDirectory(path);
         if (isDirectory && !isPosix(path)) {
             return;
