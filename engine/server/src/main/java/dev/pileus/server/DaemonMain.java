@@ -19,6 +19,7 @@ public final class DaemonMain {
     /// Runs the daemon. If it cannot start, prints the reason in one line and exits with code 1, or
     /// 2 for a usage error.
     public static void main(String[] arguments) throws InterruptedException {
+        Carriers.provideAtLeastTwo();
         switch (arguments.length == 1 ? arguments[0] : "") {
             case "-h", "--help" -> System.out.print(DaemonOptions.HELP);
             case "-V", "--version" -> System.out.println("pileus " + ThisProgram.VERSION);

@@ -6,7 +6,7 @@ import java.io.InputStream;
 import java.time.Duration;
 
 /// Lets other virtual threads run during long work. A virtual thread that computes or reads files
-/// keeps its carrier, and there is only one carrier for each processor. Not thread-safe.
+/// keeps its carrier, and there is about one carrier for each processor. Not thread-safe.
 public final class TimeSlice {
     private static final Duration LENGTH = Duration.ofMillis(10);
     private static final Duration PAUSE = Duration.ofNanos(100_000);
