@@ -10,8 +10,6 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
@@ -70,9 +68,7 @@ class PackageCyclesTest {
     @ArchTest
     static void eachExemptCycleExistsAndHasAReleasedSignature(JavaClasses classes)
             throws IOException {
-        var released =
-                Signatures.parse(
-                        Files.readAllLines(Path.of("src/test/released/92f43582/model.txt")));
+        var released = ReleasedApiTest.released("model");
 
         assertThat(FORCED)
                 .allSatisfy(cycle -> {

@@ -10,27 +10,26 @@ import dev.pileus.trust.IdentityPem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.FieldSource;
 import picocli.CommandLine.Model.CommandSpec;
 
 /// Compares the libraries and commands with the lists in `src/test/released`.
 class ReleasedApiTest {
     private static final String ADVICE = "see \"Released API\" in contributing.md";
+    private static final Path LISTS = Path.of("src/test/released");
+    private static final List<Class<?>> MODULES =
+            List.of(Server.class, IdentityPem.class, ClientException.class, StepPlan.class);
 
     @ParameterizedTest
-    @ValueSource(classes = {Server.class, IdentityPem.class, ClientException.class, StepPlan.class})
+    @FieldSource("MODULES")
     void keepsTheReleasedTypesOfTheModuleOf(Class<?> type) throws Exception {
-        var classes = Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
-
-        assertKept(
-                type.getName().split("\\.", -1)[2], Signatures.of(classes, type.getClassLoader()));
+        assertKept(moduleOf(type), signaturesOf(type));
     }
 
     @Test
@@ -54,21 +53,24 @@ class ReleasedApiTest {
 
     /// Also writes the current list to `target/released`, for the next release.
     private static void assertKept(String name, Signatures current) throws IOException {
-        var file = name + ".txt";
-        Files.write(
-                Files.createDirectories(Path.of("target/released")).resolve(file), current.lines());
-        var releases = new ArrayList<Signatures>();
-        try (var folders = Files.list(Path.of("src/test/released"))) {
-            for (var folder : folders.filter(Files::isDirectory).toList()) {
-                releases.add(Signatures.parse(Files.readAllLines(folder.resolve(file))));
-            }
-        }
-        assertThat(releases)
-                .isNotEmpty()
-                .allSatisfy(released -> {
-                    assertThat(released.byOwner()).isNotEmpty();
-                    assertThat(current.breaksSince(released)).as(ADVICE).isEmpty();
-                });
-        assertThat(current.leaksSince(releases)).as(ADVICE).isEmpty();
+        var folder = Files.createDirectories(Path.of("target/released"));
+        Files.write(folder.resolve(name + ".txt"), current.lines());
+        var released = released(name);
+        assertThat(released.byOwner()).isNotEmpty();
+        assertThat(current.breaksSince(released)).as(ADVICE).isEmpty();
+        assertThat(current.leaksSince(released)).as(ADVICE).isEmpty();
+    }
+
+    static Signatures released(String name) throws IOException {
+        return Signatures.parse(Files.readAllLines(LISTS.resolve("e153f603", name + ".txt")));
+    }
+
+    private static String moduleOf(Class<?> type) {
+        return type.getName().split("\\.", -1)[2];
+    }
+
+    private static Signatures signaturesOf(Class<?> type) throws Exception {
+        var classes = Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+        return Signatures.of(classes, type.getClassLoader());
     }
 }

@@ -74,11 +74,11 @@ record Signatures(Map<String, Set<String>> byOwner) {
         return name.contains(".internal.");
     }
 
-    /// Returns the internal types that signatures name and that are in none of the releases.
-    List<String> leaksSince(List<Signatures> releases) {
+    /// Returns the internal types that signatures name and that the release lacks.
+    List<String> leaksSince(Signatures release) {
         return byOwner.keySet().stream()
                 .filter(Signatures::isInternal)
-                .filter(type -> releases.stream().noneMatch(old -> old.byOwner.containsKey(type)))
+                .filter(type -> !release.byOwner.containsKey(type))
                 .map(type -> type + " is named by " + usersOf(type))
                 .toList();
     }

@@ -78,10 +78,10 @@ class SignaturesTest {
         var before = withInternals("class A { Hidden.X x; }", hidden);
         var after = withInternals(offered, hidden);
 
-        assertThat(after.leaksSince(List.of(before)))
+        assertThat(after.leaksSince(before))
                 .map(leak -> leak.replaceAll(".*Hidden.(\\w+) is named by .*", "$1"))
                 .containsExactly("X", "Y");
-        assertThat(after.leaksSince(List.of(before, after))).isEmpty();
+        assertThat(after.leaksSince(after)).isEmpty();
     }
 
     @Test
