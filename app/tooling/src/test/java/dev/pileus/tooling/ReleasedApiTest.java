@@ -10,6 +10,7 @@ import dev.pileus.trust.IdentityPem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -30,6 +31,17 @@ class ReleasedApiTest {
     @FieldSource("MODULES")
     void keepsTheReleasedTypesOfTheModuleOf(Class<?> type) throws Exception {
         assertKept(moduleOf(type), signaturesOf(type));
+    }
+
+    @Test
+    void addsOnlyReviewedTypesAndMembers() throws Exception {
+        var additions = new ArrayList<String>();
+        for (var type : MODULES) {
+            additions.addAll(signaturesOf(type).additionsSince(released(moduleOf(type))));
+        }
+        var reviewed = Files.readAllLines(LISTS.resolve("additions.txt"));
+
+        assertThat(Signatures.review(additions, reviewed)).as(ADVICE).isEmpty();
     }
 
     @Test

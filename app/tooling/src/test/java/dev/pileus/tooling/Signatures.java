@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 record Signatures(Map<String, Set<String>> byOwner) {
     private static final String REQUIRES = "requires ";
     private static final Pattern INTERNAL_TYPE = Pattern.compile("[\\w.]+\\.internal\\.[\\w.$]+");
+    private static final Pattern REVIEWED = Pattern.compile("(.+?) +# *\\S.*");
     private static final Set<String> OF_OBJECT =
             Set.of("equals(Object)", "hashCode()", "toString()");
 
@@ -135,6 +136,40 @@ record Signatures(Map<String, Set<String>> byOwner) {
             }
         });
         return breaks;
+    }
+
+    /// Returns each line that the release lacks, as `TYPE: LINE`. A new type has at least one.
+    List<String> additionsSince(Signatures release) {
+        var additions = new ArrayList<String>();
+        byOwner.forEach((owner, now) -> {
+            var before = release.byOwner.getOrDefault(owner, Set.of());
+            now.stream()
+                    .filter(line -> !line.startsWith(REQUIRES) && !before.contains(line))
+                    .forEach(line -> additions.add(owner + ": " + line));
+        });
+        return additions;
+    }
+
+    /// Returns the additions that a list lacks, and its entries that have no reason or match
+    /// nothing.
+    ///
+    /// @param reviewed entries of the form `ADDITION # REASON`, comments and blank lines
+    static List<String> review(List<String> additions, List<String> reviewed) {
+        var faults = new ArrayList<String>();
+        var open = new TreeSet<>(additions);
+        for (var line : reviewed) {
+            if (line.isBlank() || line.startsWith("#")) {
+                continue;
+            }
+            var entry = REVIEWED.matcher(line);
+            if (!entry.matches()) {
+                faults.add("has no reason: " + line);
+            } else if (!open.remove(entry.group(1))) {
+                faults.add("matches nothing: " + line);
+            }
+        }
+        open.forEach(addition -> faults.add("is not reviewed: " + addition));
+        return faults;
     }
 
     private static Set<String> describe(Class<?> type) {

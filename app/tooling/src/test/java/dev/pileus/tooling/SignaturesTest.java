@@ -59,6 +59,61 @@ class SignaturesTest {
         assertThat(breaks(before, after)).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    class A {} | class A { public void f() {} } | A: void f()
+                    class A {} | class A { protected int x; } | A: protected int x
+                    class A { void f() {} } | class A { protected void f() {} } | A: protected void f()
+                    class A {} | class A { public A() {} public A(int x) {} } | A: new(int)
+                    class A {} | class A implements Cloneable {} | A: extends Cloneable
+                    class A {} | class A { protected static final class B { B() {} } } \
+                    | A$B: protected static class
+                    """)
+    void reportsAnAddition(String before, String after, String expected) throws Exception {
+        assertThat(additions(before, after)).containsExactly("sample.Api$" + expected);
+    }
+
+    @Test
+    void reportsNoAdditionThatCallersCannotReach() throws Exception {
+        var after = "class A { int x; private void f() {} static class B { public int y; } }";
+
+        assertThat(additions("class A {}", after)).isEmpty();
+    }
+
+    @Test
+    void reportsAnAdditionToAnInternalTypeOnlyIfCallersReachIt() throws Exception {
+        var offered = "interface A { Hidden.X f(); }";
+        var before = withInternals(offered, "class X {} class Y {}");
+        var after = withInternals(offered, "class X { public int x; } class Y { public int y; }");
+
+        assertThat(after.additionsSince(before))
+                .containsExactly("dev.pileus.sample.internal.Hidden$X: public int x");
+    }
+
+    @Test
+    void acceptsAnAdditionThatIsListedWithAReason() {
+        var reviewed = List.of("# A comment", "", "A: void f() # Scripts need it; see #82.");
+
+        assertThat(Signatures.review(List.of("A: void f()"), reviewed)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"A: void f()", "A: void f() #", "A: void f() #  "})
+    void refusesAnEntryWithoutAReason(String entry) {
+        assertThat(Signatures.review(List.of("A: void f()"), List.of(entry)))
+                .containsExactly("has no reason: " + entry, "is not reviewed: A: void f()");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"A # All of it.", "A: void f(int) # Another.", "B: void f() # Moved."})
+    void refusesAnEntryThatMatchesNothing(String entry) {
+        assertThat(Signatures.review(List.of("A: void f()"), List.of(entry)))
+                .containsExactly("matches nothing: " + entry, "is not reviewed: A: void f()");
+    }
+
     @Test
     void leavesOutInternalPackages() throws Exception {
         assertThat(read(compile("sample.internal", "class A {}")).lines()).isEmpty();
@@ -108,6 +163,11 @@ class SignaturesTest {
     private List<String> breaks(String before, String after) throws Exception {
         var release = Signatures.parse(read(compile("sample", before)).lines());
         return read(compile("sample", after)).breaksSince(release);
+    }
+
+    private List<String> additions(String before, String after) throws Exception {
+        var release = Signatures.parse(read(compile("sample", before)).lines());
+        return read(compile("sample", after)).additionsSince(release);
     }
 
     private Signatures withInternals(String offered, String hidden) throws Exception {
