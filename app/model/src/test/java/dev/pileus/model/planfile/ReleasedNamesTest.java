@@ -9,7 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Compares the names in plan files of format 2 with those that a release listed with [#main]. They
 /// derive from the names of internal records, which no other guard pins.
@@ -18,12 +19,13 @@ class ReleasedNamesTest {
         Files.write(Path.of(arguments[0], "plan-names.txt"), names());
     }
 
-    @Test
-    void keepsTheNamesOfRequestsKindsAndTheirComponents() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"92f43582", "e153f603"})
+    void keepsTheNamesOfRequestsKindsAndTheirComponents(String release) throws IOException {
         assertThat(names())
                 .containsAll(
                         Files.readAllLines(
-                                ReleasedPlans.INPUTS.resolve("92f43582/plan-names.txt")));
+                                ReleasedPlans.INPUTS.resolve(release, "plan-names.txt")));
     }
 
     private static Set<String> names() {

@@ -36,6 +36,7 @@ import dev.pileus.model.request.Plannable;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.testkit.Command;
 import dev.pileus.trust.ClientCertificates;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,13 +52,22 @@ import tools.jackson.databind.node.ObjectNode;
 /// The cluster for which a release saved its plan files, and the program that saves them.
 final class ReleasedPlans {
     static final Path INPUTS = Path.of("src/test/resources/released");
+
+    /// The folder of the files of [RequestSamples] while a release saves their plans.
+    static final String SAMPLE_FOLDER = "/tmp/pileus-released";
+
     private static final JsonNode CLUSTER = Json.mapper().readTree(INPUTS.resolve("cluster.json"));
 
     private ReleasedPlans() {}
 
-    /// Saves a plan of each request of a sample file: `FOLDER SAMPLES`.
-    static void main(String[] arguments) throws IOException {
+    /// Saves a plan of each request of a sample file, `FOLDER FILE.yaml`, or of some of the
+    /// [RequestSamples], `FOLDER NAME...`.
+    static void main(String[] arguments) throws IOException, PlanFileException {
         var folder = Files.createDirectories(Path.of(arguments[0], "plans"));
+        if (!arguments[1].endsWith(".yaml")) {
+            saveSamples(List.of(arguments).subList(1, arguments.length), folder);
+            return;
+        }
         var requests = YamlReader.read(Files.readString(INPUTS.resolve(arguments[1])));
         SoftAssertions.assertSoftly(each ->
                 requests.entries()
@@ -66,6 +76,21 @@ final class ReleasedPlans {
                                                 () -> save(request, folder.resolve(name + ".yaml")))
                                         .as(name)
                                         .doesNotThrowAnyException()));
+    }
+
+    private static void saveSamples(List<String> names, Path folder)
+            throws IOException, PlanFileException {
+        var files = Files.createDirectory(Path.of(SAMPLE_FOLDER));
+        try {
+            for (var sample : RequestSamples.all(files)) {
+                if (names.contains(sample.name())) {
+                    PlanFormat.save(
+                            RequestWalkTest.saved(sample), folder.resolve(sample.name() + ".yaml"));
+                }
+            }
+        } finally {
+            Command.of("rm", "-r", SAMPLE_FOLDER).output();
+        }
     }
 
     private static void save(YamlNode sample, Path file) throws IOException, PlanFileException {

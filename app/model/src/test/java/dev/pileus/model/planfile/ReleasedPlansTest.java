@@ -3,14 +3,24 @@ package dev.pileus.model.planfile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.yaml.YamlReader;
+import dev.pileus.model.internal.resource.ResourceKinds;
+import dev.pileus.model.internal.wiring.Contexts;
+import dev.pileus.model.internal.wiring.Requests;
+import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.store.ClusterImage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -18,8 +28,16 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Opens the plan files that a release saved with [ReleasedPlans].
 class ReleasedPlansTest {
     static List<Path> files() throws IOException {
+        return filesOf("fde26e25", "92f43582", "e153f603");
+    }
+
+    static List<Path> filesOfTheSampleCluster() throws IOException {
+        return filesOf("fde26e25", "92f43582");
+    }
+
+    private static List<Path> filesOf(String... releases) throws IOException {
         var all = new ArrayList<Path>();
-        for (var release : List.of("fde26e25", "92f43582")) {
+        for (var release : releases) {
             try (var files = Files.list(ReleasedPlans.INPUTS.resolve(release + "/plans"))) {
                 files.sorted().forEach(all::add);
             }
@@ -27,22 +45,50 @@ class ReleasedPlansTest {
         return all;
     }
 
-    /// A consequence that differs from the saved ones is an obstacle.
     @ParameterizedTest
-    @MethodSource("files")
+    @MethodSource("filesOfTheSampleCluster")
     void appliesToAnUnchangedCluster(Path path, @TempDir Path folder)
             throws IOException, PlanFileException {
         var file = PlanFormat.open(path);
 
+        assertApplies(file, ReleasedPlans.image(file.request()), ReleasedPlans.context(), folder);
+    }
+
+    /// These plans need more facts than a cluster's image, and take them from [RequestSamples].
+    @TestFactory
+    Stream<DynamicTest> appliesToAnUnchangedSample(@TempDir Path folder) throws IOException {
+        var samples = new HashMap<String, RequestSamples.Sample>();
+        RequestSamples.all(folder).forEach(sample -> samples.put(sample.name() + ".yaml", sample));
+        return DynamicTest.stream(
+                filesOf("e153f603").stream(),
+                Path::toString,
+                path -> {
+                    var sample =
+                            Objects.requireNonNull(samples.get(String.valueOf(path.getFileName())));
+                    var file = relocated(path, folder);
+
+                    assertThat(Requests.of(file.request())).isEqualTo(sample.request());
+                    assertApplies(
+                            file, sample.facts().image(), Contexts.of(sample.facts()), folder);
+                });
+    }
+
+    /// Opens a plan as if the files of its sample had been in another folder.
+    private static SavedPlan relocated(Path path, Path folder) throws IOException {
+        var text = Files.readString(path).replace(ReleasedPlans.SAMPLE_FOLDER, folder.toString());
+        return (SavedPlan)
+                RequestMapping.read(YamlReader.read(text).get("plan"), PlanFormat.Version2.class);
+    }
+
+    /// A consequence that differs from the saved ones is an obstacle.
+    private static void assertApplies(
+            SavedPlan file, ClusterImage image, PlanningContext context, Path folder) {
         var plan =
                 new PlanApplication(file, new AppliedPlans(folder, SamplePlans.CLOCK), false)
-                        .plan(
-                                ReleasedPlans.image(file.request()),
-                                ReleasedPlans.context(),
-                                SamplePlans.ENGLISH);
+                        .plan(image, context, SamplePlans.ENGLISH);
 
         assertThat(plan.obstacles())
-                .map(one -> SamplePlans.ENGLISH.text(one.sentences()))
+                .map(obstacle -> SamplePlans.ENGLISH.text(obstacle.sentences()))
                 .as(file.title())
                 .isEmpty();
         assertThat(plan.isEmpty()).isFalse();
@@ -84,6 +130,10 @@ class ReleasedPlansTest {
         assertThat(Files.readAllLines(Path.of("src/test/resources/planfile/names.txt")))
                 .map(line -> line.split(" ", 2)[0])
                 .filteredOn(name -> !name.startsWith("entity."))
+                .isSubsetOf(saved);
+        ResourceKinds.COLLECTIONS.forEach(kind -> saved.add(kind.descriptor().id()));
+        assertThat(Files.readAllLines(ReleasedPlans.INPUTS.resolve("e153f603/plan-names.txt")))
+                .map(line -> line.split(" ", 2)[0])
                 .isSubsetOf(saved);
     }
 }

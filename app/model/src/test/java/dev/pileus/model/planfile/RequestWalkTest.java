@@ -221,7 +221,7 @@ class RequestWalkTest {
         return plan;
     }
 
-    private static SavedPlan saved(Sample sample) throws PlanFileException {
+    static SavedPlan saved(Sample sample) throws PlanFileException {
         var image = sample.facts().image();
         return SavedPlan.of(
                 Requests.plannable(sample.request()),
