@@ -17,7 +17,7 @@ import java.time.ZoneOffset;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Clusters with a certificate, and plans for them.
-final class SamplePlans {
+public final class SamplePlans {
     static final Clock CLOCK = Clock.fixed(Instant.parse("2026-11-20T15:42:10Z"), ZoneOffset.UTC);
     static final Messages ENGLISH = new Messages(Language.ENGLISH, CLOCK);
     static final Messages JAPANESE = new Messages(Language.JAPANESE, CLOCK);
@@ -33,7 +33,7 @@ final class SamplePlans {
                 .running("m1", "db", "mail");
     }
 
-    static ClusterImage image(Scene scene) {
+    public static ClusterImage image(Scene scene) {
         return image(scene, "a".repeat(64));
     }
 
