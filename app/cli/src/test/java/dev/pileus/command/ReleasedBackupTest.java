@@ -3,25 +3,33 @@ package dev.pileus.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Json;
+import dev.pileus.model.change.internal.DataIdentity;
+import dev.pileus.model.internal.backup.job.BackupJournals;
+import dev.pileus.model.internal.backup.job.RecordedRun;
+import dev.pileus.model.internal.backup.store.SavedSettings;
+import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.testkit.RealRestic;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 import tools.jackson.databind.JsonNode;
 
-/// Opens the backup and the schedule of a release, without a cluster.
+/// Opens the backups and the schedules of releases, without a cluster.
 class ReleasedBackupTest {
-    private ReleasedBackup released;
+    static final List<String> IN_FOLDERS =
+            List.of(ReleasedBackup.PLAIN, ReleasedBackup.WHOLE, ReleasedBackup.TAGGED);
 
-    @BeforeEach
-    void copy(@TempDir Path home) throws IOException {
-        released = ReleasedBackup.copyTo(home, home.resolve("absent"), "0".repeat(64));
-    }
+    @TempDir Path folder;
 
-    @Test
-    void listsTheBackupAsTheReleaseDid() throws IOException {
+    @ParameterizedTest
+    @FieldSource("IN_FOLDERS")
+    void listsTheBackupAsTheReleaseDid(String fixture) throws IOException {
+        var released = copy(fixture);
         var then = Json.mapper().readTree(released.home().resolve("list.json"));
 
         var now =
@@ -31,8 +39,28 @@ class ReleasedBackupTest {
         assertKept("list", then, Json.mapper().readTree(now));
     }
 
+    @ParameterizedTest
+    @FieldSource("IN_FOLDERS")
+    void keepsEveryValueOfTheManifest(String fixture) throws IOException {
+        var backup = copy(fixture).read(ReleasedBackup.ID);
+
+        assertRead(backup, "manifest.json", backup.requireManifest());
+    }
+
     @Test
-    void verifiesTheBackupAndNoticesDamage() throws IOException {
+    void keepsEveryValueOfTheSettings() throws IOException {
+        var backup = copy(ReleasedBackup.WHOLE).read(ReleasedBackup.ID);
+
+        var settings = SavedSettings.read(backup);
+
+        assertRead(backup, "settings.json", settings);
+        assertThat(settings.config()).containsEntry("user.site", "tokyo");
+    }
+
+    @ParameterizedTest
+    @FieldSource("IN_FOLDERS")
+    void verifiesTheBackupAndNoticesDamage(String fixture) throws IOException {
+        var released = copy(fixture);
         assertThat(released.backup("verify", ReleasedBackup.ID)).contains("All files match");
 
         var backup = released.folder().resolve(ReleasedBackup.ID);
@@ -44,8 +72,24 @@ class ReleasedBackupTest {
         assertThat(result.out()).contains("db.tar.gz");
     }
 
-    @Test
-    void recordsAFailedJobAndKeepsEveryValueOfTheJournal() throws IOException {
+    @ParameterizedTest
+    @FieldSource("IN_FOLDERS")
+    void knowsFromTheJournalWhatIsBackedUp(String fixture) throws IOException {
+        var released = copy(fixture);
+        var journals = new BackupJournals(released.configuration());
+
+        var status = journals.withId(released.job()[2]).orElseThrow().status();
+
+        assertThat(status.lastBackup()).map(RecordedRun::backup).contains(ReleasedBackup.ID);
+        assertThat(status.inventory().copies().keySet())
+                .map(DataIdentity::name)
+                .contains("shop/db", "shop/default/rows@m1");
+    }
+
+    @ParameterizedTest
+    @FieldSource("IN_FOLDERS")
+    void recordsAFailedJobAndKeepsEveryValueOfTheJournal(String fixture) throws IOException {
+        var released = copy(fixture);
         var then = released.journal();
 
         var result = released.run("backup", "job", released.job()[2]);
@@ -55,6 +99,29 @@ class ReleasedBackupTest {
         assertThat(now.withArrayProperty("runs").remove(0).path("result").asString())
                 .isEqualTo("FAILED");
         assertKept("journal", then.without("version"), now);
+    }
+
+    /// Only the release's `access.json` names the password file.
+    @Test
+    @RealRestic
+    void readsAResticRepositoryAndItsJournal() throws IOException {
+        listsTheBackupAsTheReleaseDid(ReleasedBackup.RESTIC);
+        keepsEveryValueOfTheManifest(ReleasedBackup.RESTIC);
+        knowsFromTheJournalWhatIsBackedUp(ReleasedBackup.RESTIC);
+        recordsAFailedJobAndKeepsEveryValueOfTheJournal(ReleasedBackup.RESTIC);
+        assertThat(copy(ReleasedBackup.RESTIC).backup("verify", ReleasedBackup.ID))
+                .contains("All files match");
+    }
+
+    private ReleasedBackup copy(String fixture) throws IOException {
+        var home = Files.createTempDirectory(folder, "home");
+        return ReleasedBackup.copyTo(fixture, home, home.resolve("absent"), "0".repeat(64));
+    }
+
+    private static void assertRead(StoredBackup backup, String file, Object read)
+            throws IOException {
+        var then = Json.mapper().readTree(backup.files().readAll(file));
+        assertKept(file, then, Json.mapper().valueToTree(read));
     }
 
     /// Asserts that every value is still there; objects may have gained fields.
