@@ -16,7 +16,7 @@ import java.util.Optional;
 enum PreviousRelease {
     /// The last release with an older database schema.
     OLDER_SCHEMA("88053788"),
-    LATEST("92f43582");
+    LATEST("e153f603");
 
     /// The build directory of each module under the Maven profile `unchecked`, with which the
     /// previous release is built.

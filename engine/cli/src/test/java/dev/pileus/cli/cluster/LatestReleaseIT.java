@@ -27,7 +27,7 @@ class LatestReleaseIT {
         try (var cluster = PileusCluster.startLatestRelease(ClusterOptions.size(1))) {
             var workload = DataWorkload.of(cluster, "db").create("default").startWriting();
             var tree = workload.tree();
-            assertThat(version(cluster)).endsWith("+92f43582");
+            assertThat(version(cluster)).isEqualTo("0.5.0+e153f603");
 
             cluster.upgrade("m1");
 
