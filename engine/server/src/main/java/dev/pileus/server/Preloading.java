@@ -3,7 +3,6 @@ package dev.pileus.server;
 import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.options.KeyCatalog;
 import dev.pileus.server.http.JsonCodec;
-import java.lang.management.ManagementFactory;
 import java.util.Locale;
 import java.util.Map;
 
@@ -18,7 +17,6 @@ final class Preloading {
     }
 
     private static void run() {
-        var _ = ManagementFactory.getPlatformMBeanServer(); // Ratis always registers a bean
         var _ = Locale.getAvailableLocales(); // for Jetty's table of media types
         var _ = JsonCodec.text(new EventHub.LogLine("", "", Map.of()));
         var _ = KeyCatalog.all();

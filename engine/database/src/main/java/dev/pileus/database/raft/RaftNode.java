@@ -8,6 +8,7 @@ import dev.pileus.database.raft.ratis.PauseMonitor;
 import dev.pileus.database.raft.ratis.TornTail;
 import dev.pileus.database.raft.ratis.VoteResponder;
 import dev.pileus.database.raft.ratis.internal.CommitSignal;
+import dev.pileus.database.raft.ratis.internal.JmxRegistration;
 import dev.pileus.database.raft.wire.ChannelClients;
 import dev.pileus.database.raft.wire.RequestKind;
 import dev.pileus.database.raft.wire.WireException;
@@ -223,7 +224,7 @@ final class RaftNode implements AutoCloseable {
     }
 
     private void startServer() throws IOException {
-        server.start();
+        JmxRegistration.startWithout(server);
         PauseMonitor.stop(server);
         CommitSignal.install(division());
     }

@@ -3,8 +3,10 @@ package dev.pileus.database.raft.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.database.raft.ratis.internal.NoMetrics;
+import javax.management.ObjectName;
 import org.apache.ratis.metrics.MetricRegistries;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
+import org.apache.ratis.util.JmxRegister;
 import org.apache.ratis.util.JvmPauseMonitor;
 import org.junit.jupiter.api.Test;
 
@@ -15,6 +17,15 @@ class RatisVersionTest {
         var server = Class.forName("org.apache.ratis.server.impl.RaftServerProxy");
         assertThat(server.getDeclaredField("pauseMonitor").getType())
                 .isEqualTo(JvmPauseMonitor.class);
+    }
+
+    @Test
+    void theNameOfItsBeanCanBeReached() throws ReflectiveOperationException {
+        var server = Class.forName("org.apache.ratis.server.impl.RaftServerImpl");
+        assertThat(server.getDeclaredField("jmxAdapter").getType().getSuperclass())
+                .isEqualTo(JmxRegister.class);
+        assertThat(JmxRegister.class.getDeclaredField("registeredName").getType())
+                .isEqualTo(ObjectName.class);
     }
 
     @Test

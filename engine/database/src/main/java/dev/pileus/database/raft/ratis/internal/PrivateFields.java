@@ -1,6 +1,7 @@
 package dev.pileus.database.raft.ratis.internal;
 
 import java.lang.reflect.Field;
+import org.jspecify.annotations.Nullable;
 
 /// Accesses the fields of Ratis' objects for which it has no API.
 public final class PrivateFields {
@@ -11,7 +12,8 @@ public final class PrivateFields {
         return field(owner, name).get(owner);
     }
 
-    static void set(Object owner, String name, Object value) throws ReflectiveOperationException {
+    static void set(Object owner, String name, @Nullable Object value)
+            throws ReflectiveOperationException {
         field(owner, name).set(owner, value);
     }
 
