@@ -2,16 +2,20 @@ package dev.pileus.runtime;
 
 import dev.pileus.base.internal.ProgramResult;
 import dev.pileus.base.internal.Subprocess;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Processes untrusted input in a child JVM, so that memory exhaustion or an endless loop kills
 /// only that JVM and not the daemon.
@@ -75,11 +79,23 @@ public final class SeparateJvm {
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(OPTIONS);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), program.getName()));
+        command.addAll(List.of("-cp", classPath(), program.getName()));
         command.addAll(List.of(arguments));
         var builder = new ProcessBuilder(command);
         // Removes the JVM option variables, which are meant for the daemon's JVM only.
-        builder.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
+        builder.environment()
+                .keySet()
+                .removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
         return Subprocess.start(builder).keeping(LONGEST);
+    }
+
+    /// Returns the daemon's class path with its own jars first. The JVM opens every jar before the
+    /// one that has a class, which would take a third of the time to check a small image.
+    private static String classPath() {
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+                .sorted(
+                        Comparator.comparing(
+                                entry -> !new File(entry).getName().startsWith("pileus-")))
+                .collect(Collectors.joining(File.pathSeparator));
     }
 }
