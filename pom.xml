@@ -29,23 +29,22 @@
     <!-- tells builds apart; ./pileus replaces it by the commit. See ThisProgram -->
     <maven.build.timestamp.format>yyyyMMdd.HHmmss</maven.build.timestamp.format>
     <pileus.build>${maven.build.timestamp}</pileus.build>
-    <!-- ./pileus test NAME runs in one of the two phases; -DskipTests in none -->
     <skipTests>false</skipTests>
-    <skip.unit>${skipTests}</skip.unit>
-    <skip.integration>${skipTests}</skip.integration>
+    <skipITs>${skipTests}</skipITs>
     <java.release>25</java.release>
-    <!-- JVMs of tests live for a minute: the quick compiler does -->
-    <test.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.compiler>
-    <!-- with the quick compiler, AES-GCM carries about 5 MB/s; stand-in servers therefore prefer ChaCha20 -->
-    <test.ciphers>TLS_CHACHA20_POLY1305_SHA256,TLS_AES_128_GCM_SHA256,TLS_AES_256_GCM_SHA384,TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256,TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256</test.ciphers>
-    <!-- side by side: most of their time goes into waiting for elections and time limits; each JVM has clusters of its own -->
+    <!-- options of the tests' JVMs, after those of .mvn/test-jvm.options -->
+    <test.options/>
+    <test.command.line>"@${maven.multiModuleProjectDirectory}/.mvn/test-jvm.options" ${test.options}</test.command.line>
+    <!-- side by side: much of their time goes into waiting; each JVM has clusters of its own -->
     <test.forks>2</test.forks>
-    <!-- the JUnit tags of the integration tests that ./pileus test runs without options; see DefaultRun -->
+    <!-- the JUnit tags of the integration tests in the default run; see DefaultRun. ./pileus test reads them here -->
     <default.tests>default</default.tests>
-    <integration.tags/>
-    <unit.tags/>
-    <!-- a pattern of the sources that Error Prone leaves out -->
-    <unanalysed.sources>none</unanalysed.sources>
+    <integration.tags>${default.tests}</integration.tags>
+    <unit.tags>!slow</unit.tags>
+    <!-- a pattern of the sources that Error Prone leaves out; see the profile lint-tests -->
+    <unanalysed.sources>.*/src/test/java/.*</unanalysed.sources>
+    <!-- below each module, for the profile unchecked. ArchUnit knows tests by their folder, target/test-classes -->
+    <unchecked.build>target/unchecked/target</unchecked.build>
     <!-- programs set it to target/app and name the dependency plugin: one folder for the class path -->
     <jar.folder>${project.build.directory}</jar.folder>
 
@@ -84,6 +83,7 @@
     <slf4j.version>2.0.18</slf4j.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <sqlite.version>3.54.1.0</sqlite.version>
+    <surefire.version>3.6.1</surefire.version>
     <testfx.version>4.0.18</testfx.version>
   </properties>
 
@@ -514,6 +514,8 @@
                   <remove-signature jar="bcprov-jdk18on-${bouncycastle.version}"/>
                   <remove-signature jar="bcpkix-jdk18on-${bouncycastle.version}"/>
                   <remove-signature jar="bcutil-jdk18on-${bouncycastle.version}"/>
+                  <!-- the testkit refuses an engine whose sources are newer than this file -->
+                  <touch file="${project.build.directory}/packaged"/>
                 </target>
               </configuration>
             </execution>
@@ -604,6 +606,8 @@
             <arg>-Xlint:all,-processing,-serial,-classfile,-requires-automatic,-path</arg>
             <arg>-Werror</arg>
             <arg>-XDcompilePolicy=simple</arg>
+            <!-- javac ignores it unless ./pileus test supplies that class from .ci -->
+            <arg>-XDprocloader=SharedProcessorLoader</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:${unanalysed.sources} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.pileus -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:CustomInitializerAnnotations=javafx.fxml.FXML -XepOpt:NullAway:ExcludedFieldAnnotations=javafx.fxml.FXML,org.junit.jupiter.api.io.TempDir</arg>
@@ -633,42 +637,46 @@
           </annotationProcessorPaths>
         </configuration>
       </plugin>
-      <!-- *Test: fast; *IT: real peers, several members or a window -->
+      <!-- *Test: no server and no window -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>${surefire.version}</version>
         <configuration>
           <useModulePath>false</useModulePath>
           <trimStackTrace>true</trimStackTrace>
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-          <skipTests>${skip.unit}</skipTests>
           <groups>${unit.tags}</groups>
-          <systemPropertyVariables>
-            <jdk.tls.server.cipherSuites>${test.ciphers}</jdk.tls.server.cipherSuites>
-            <jqwik.database>${project.build.directory}/jqwik-database</jqwik.database>
-            <jqwik.reporting.onlyfailures>true</jqwik.reporting.onlyfailures>
-          </systemPropertyVariables>
+          <argLine>${test.command.line}</argLine>
           <environmentVariables>
             <PILEUS_SHORT_LIVED>yes</PILEUS_SHORT_LIVED>
           </environmentVariables>
-          <argLine>${test.compiler} -XX:+UseSerialGC -XX:MetaspaceSize=128m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dglass.platform=headless -Dprism.order=sw -Dtestfx.robot.write_sleep=0 -Dtestfx.robot.move_max_count=5</argLine>
+        </configuration>
+      </plugin>
+      <!-- *IT: real peers, several members or a window. ./pileus test runs them from the testkit's queue instead -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <version>${surefire.version}</version>
+        <configuration>
+          <skipITs>${skipITs}</skipITs>
+          <useModulePath>false</useModulePath>
+          <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+          <trimStackTrace>true</trimStackTrace>
+          <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+          <groups>${integration.tags}</groups>
+          <forkCount>${test.forks}</forkCount>
+          <argLine>${test.command.line}</argLine>
+          <environmentVariables>
+            <PILEUS_SHORT_LIVED>yes</PILEUS_SHORT_LIVED>
+          </environmentVariables>
         </configuration>
         <executions>
           <execution>
-            <id>integration-test</id>
-            <phase>integration-test</phase>
             <goals>
-              <goal>test</goal>
+              <goal>integration-test</goal>
+              <goal>verify</goal>
             </goals>
-            <configuration>
-              <skipTests>${skip.integration}</skipTests>
-              <forkCount>${test.forks}</forkCount>
-              <groups>${integration.tags}</groups>
-              <includes>
-                <include>**/*IT.java</include>
-              </includes>
-            </configuration>
           </execution>
         </executions>
       </plugin>
@@ -695,21 +703,42 @@
   </build>
 
   <profiles>
-    <!-- ./pileus test -->
+    <!-- also the long tests, which take hours -->
     <profile>
-      <id>default-tests</id>
+      <id>all-tests</id>
       <properties>
-        <unanalysed.sources>.*/src/test/java/.*</unanalysed.sources>
-        <unit.tags>!slow</unit.tags>
-        <integration.tags>${default.tests}</integration.tags>
+        <unit.tags/>
+        <integration.tags/>
       </properties>
     </profile>
-    <!-- the parts: exactly what the default run leaves out -->
+    <!-- a test that is asked for by name runs whatever its tags -->
     <profile>
-      <id>other-tests</id>
+      <id>named-unit-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
       <properties>
-        <unit.tags>slow</unit.tags>
-        <integration.tags>!(${default.tests})</integration.tags>
+        <unit.tags/>
+      </properties>
+    </profile>
+    <profile>
+      <id>named-integration-tests</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <integration.tags/>
+      </properties>
+    </profile>
+    <!-- Error Prone on the sources of tests, too -->
+    <profile>
+      <id>lint-tests</id>
+      <properties>
+        <unanalysed.sources>none</unanalysed.sources>
       </properties>
     </profile>
     <!-- ./pileus runs Maven itself on JDK 25: then one compiler, which gets faster with each module, serves them all;
@@ -753,12 +782,15 @@
         <javafx.version>26.0.2</javafx.version>
       </properties>
     </profile>
-    <!-- what a user's first start builds: without the checks -->
+    <!-- without the static checks: for a user's first start, and for tests by name -->
     <profile>
       <id>unchecked</id>
+      <properties>
+        <enforcer.skip>true</enforcer.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+      </properties>
       <build>
-        <!-- ArchUnit knows tests by their folder, target/test-classes -->
-        <directory>${project.basedir}/target/unchecked/target</directory>
+        <directory>${project.basedir}/${unchecked.build}</directory>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>

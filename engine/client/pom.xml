@@ -12,7 +12,7 @@
 
   <properties>
     <!-- engine/contract runs them: everything else would have to wait for their clusters -->
-    <skip.integration>true</skip.integration>
+    <skipITs>true</skipITs>
   </properties>
 
   <dependencies>

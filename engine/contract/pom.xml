@@ -69,18 +69,13 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>integration-test</id>
-            <configuration>
-              <dependenciesToScan>
-                <dependency>dev.pileus:pileus-client</dependency>
-                <dependency>dev.pileus:pileus-testkit</dependency>
-              </dependenciesToScan>
-            </configuration>
-          </execution>
-        </executions>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <dependenciesToScan>
+            <dependency>dev.pileus:pileus-client</dependency>
+            <dependency>dev.pileus:pileus-testkit</dependency>
+          </dependenciesToScan>
+        </configuration>
       </plugin>
     </plugins>
   </build>

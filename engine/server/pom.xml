@@ -12,6 +12,7 @@
 
   <properties>
     <jar.folder>${project.build.directory}/app</jar.folder>
+    <skip.training>${skipITs}</skip.training>
   </properties>
 
   <dependencies>
@@ -83,7 +84,7 @@
               <goal>run</goal>
             </goals>
             <configuration>
-              <skip>${skip.integration}</skip>
+              <skip>${skip.training}</skip>
               <target>
                 <exec executable="${maven.multiModuleProjectDirectory}/pileus" osfamily="unix" failonerror="true">
                   <env key="PILEUS_BUILD" value="target"/>
