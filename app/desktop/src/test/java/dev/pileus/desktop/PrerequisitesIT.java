@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.pileus.testkit.Command;
+import dev.pileus.testkit.PileusScript;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -61,7 +62,7 @@ class PrerequisitesIT {
                         "HOME",
                         home.toString(),
                         "PILEUS_BUILD",
-                        "target");
+                        PileusScript.BUILD);
         return Command.of(words).in(environment).within(Duration.ofSeconds(20)).run();
     }
 }

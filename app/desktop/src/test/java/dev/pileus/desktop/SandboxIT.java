@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.pileus.api.Json;
 import dev.pileus.testkit.Command;
+import dev.pileus.testkit.PileusScript;
 import dev.pileus.testkit.RealPileus;
 import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.ServerTrust;
@@ -213,10 +214,10 @@ class SandboxIT {
     private static String script() {
         return """
         #!/bin/sh
-        export PILEUS_BUILD=target JAVA_HOME='%s'
+        export PILEUS_BUILD=%s JAVA_HOME='%s'
         exec '%s' "$@"
         """
-                .formatted(System.getProperty("java.home"), DOOR);
+                .formatted(PileusScript.BUILD, System.getProperty("java.home"), DOOR);
     }
 
     @Test
@@ -263,7 +264,7 @@ class SandboxIT {
                         "JAVA_HOME",
                         System.getProperty("java.home"),
                         "PILEUS_BUILD",
-                        "target");
+                        PileusScript.BUILD);
         return Command.of(words).in(environment).within(TIMEOUT).run();
     }
 

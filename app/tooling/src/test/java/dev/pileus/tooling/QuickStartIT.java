@@ -3,6 +3,7 @@ package dev.pileus.tooling;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.testkit.Command;
+import dev.pileus.testkit.PileusScript;
 import dev.pileus.testkit.RealPileus;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -107,7 +108,7 @@ class QuickStartIT {
                         "XDG_CONFIG_HOME", home.resolve("config").toString(),
                         "LANG", "C.UTF-8",
                         "JAVA_HOME", System.getProperty("java.home"),
-                        "PILEUS_BUILD", "target");
+                        "PILEUS_BUILD", PileusScript.BUILD);
         return Command.of(words).in(environment).within(Duration.ofMinutes(6)).run();
     }
 

@@ -75,8 +75,8 @@ enum BareDaemon {
 
     /// Writes the script that becomes a host's `/usr/bin/pileus-engine`, if the engine is built.
     static void writeAdminTool(Path file) {
-        var variables = Peer.PileusScript.environment(file);
-        Peer.PileusScript.find()
+        var variables = PileusScript.environment(file);
+        PileusScript.find()
                 .ifPresent(script -> {
                     try {
                         Files.writeString(
@@ -100,7 +100,7 @@ enum BareDaemon {
 
     private static String packaged(String file) {
         var script =
-                Peer.PileusScript.find()
+                PileusScript.find()
                         .orElseThrow(() -> new IllegalStateException("The engine is not built"));
         try {
             return Files.readString(script.resolveSibling("installers").resolve(file));

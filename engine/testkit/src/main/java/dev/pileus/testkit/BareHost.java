@@ -122,6 +122,10 @@ public final class BareHost {
     }
 
     void beginDaemon(BareDaemon chosen) {
+        if (chosen == BareDaemon.ENGINE) {
+            PileusScript.requireCurrentEngine();
+        }
+        DaemonStarts.announce(name);
         daemon = chosen;
         if (init == Init.SYSTEMD) {
             chosen.start(this);

@@ -123,6 +123,7 @@ final class DaemonProcess {
         otherProgram.ifPresent(program -> builder.command().set(0, program.toString()));
         builder.command().addAll(0, prefix);
         namespace.ifPresent(own -> builder.command().addAll(0, own.prefix()));
+        DaemonStarts.announce(name);
         restartedAt = process == null ? null : Instant.now();
         try {
             process = builder.start();

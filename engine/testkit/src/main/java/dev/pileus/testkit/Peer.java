@@ -3,7 +3,6 @@ package dev.pileus.testkit;
 import dev.pileus.api.Json;
 import dev.pileus.testkit.Command.CommandFailedException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -11,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// The server products that tests start, and how their programs differ.
 enum Peer {
@@ -36,13 +34,14 @@ enum Peer {
             LxdPrograms.CHOSEN.program("lxd"),
             LxdPrograms.CHOSEN.program("lxc"),
             LxdPrograms.CHOSEN.advice()),
-    /// The latest build of the Pileus engine, driven by the client of Incus 7.
+    /// The latest build of the Pileus engine, driven by the client of Incus 7, or else by the
+    /// distribution's.
     PILEUS(
             "Pileus",
             "INCUS",
             "pileus",
-            "/opt/incus7/bin/incus",
-            "Install as root: .ci/install-incus7");
+            ProgramPaths.find(INCUS.client).isPresent() ? INCUS.client : "incus",
+            "./pileus test installs it, as root on Debian and Ubuntu");
 
     private final String title;
     private final String prefix;
@@ -75,9 +74,14 @@ enum Peer {
 
     /// Describes a missing prerequisite of this product and how to get it; empty if none is
     /// missing.
+    ///
+    /// @throws IllegalStateException if the engine was built from older sources
     Optional<String> missing() {
-        if (this == PILEUS && PileusScript.find().isEmpty()) {
-            return Optional.of("The engine is not built: ./pileus test, or mvn package");
+        if (this == PILEUS) {
+            if (PileusScript.find().isEmpty()) {
+                return Optional.of("The engine is not built: " + PileusScript.BUILD_COMMAND);
+            }
+            PileusScript.requireCurrentEngine();
         }
         var absent = new ArrayList<String>();
         for (var binary : this == PILEUS ? List.of(client) : List.of(daemon, client)) {
@@ -195,57 +199,5 @@ enum Peer {
                 "true",
                 HostTraces.MARK,
                 root.toString());
-    }
-
-    /// Locates the launcher script `pileus` in or above the working directory, which runs the
-    /// engine that the build has packaged.
-    static final class PileusScript {
-        /// The name of each module's Maven build directory; `./pileus bench` sets another one.
-        private static final String BUILD =
-                Optional.ofNullable(System.getenv("PILEUS_BUILD")).orElse("target");
-
-        private PileusScript() {}
-
-        /// Returns the path of the launcher script `pileus`; empty if it is not found or the engine
-        /// is not packaged.
-        static Optional<Path> find() {
-            return Stream.iterate(Path.of("").toAbsolutePath(), at -> at != null, Path::getParent)
-                    .map(at -> at.resolve("pileus"))
-                    .filter(Files::isRegularFile)
-                    .filter(door -> hasEngine(door, BUILD))
-                    .findFirst();
-        }
-
-        /// Returns the environment in which the launcher script `pileus` runs the already packaged
-        /// engine, without rebuilding it, on the JDK of the tests.
-        static Map<String, String> environment(Path root) {
-            return Map.of(
-                    "PATH",
-                    ProgramPaths.PATH,
-                    "HOME",
-                    root.toString(),
-                    "LANG",
-                    "C.UTF-8",
-                    "JAVA_HOME",
-                    System.getProperty("java.home"),
-                    "PILEUS_BUILD",
-                    BUILD,
-                    "PILEUS_SHORT_LIVED",
-                    Optional.ofNullable(System.getenv("PILEUS_SHORT_LIVED")).orElse(""),
-                    HostTraces.MARK,
-                    root.toString());
-        }
-
-        static boolean hasEngine(Path door, String build) {
-            var folder = door.resolveSibling("engine/server/" + build + "/app");
-            if (!Files.isDirectory(folder)) {
-                return false;
-            }
-            try (var jars = Files.newDirectoryStream(folder, "pileus-server-*.jar")) {
-                return jars.iterator().hasNext();
-            } catch (IOException e) {
-                throw new UncheckedIOException("Cannot look into " + folder, e);
-            }
-        }
     }
 }

@@ -1,6 +1,5 @@
 package dev.pileus.testkit;
 
-import dev.pileus.testkit.Peer.PileusScript;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
