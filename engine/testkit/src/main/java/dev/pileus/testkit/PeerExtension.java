@@ -8,6 +8,7 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ExtensionContext.StoreScope;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
@@ -70,15 +71,14 @@ abstract class PeerExtension<C extends RealCluster>
                 .getOrComputeIfAbsent(index, none -> start.apply(options), type);
     }
 
-    /// Acquires the shared cluster, which JUnit's root store closes at the end of the run.
+    /// Acquires the shared cluster, which JUnit closes when the JVM has run all its classes.
     private C shared(ParameterContext parameter, ExtensionContext context) {
         if (parameter.getDeclaringExecutable().isAnnotationPresent(BeforeAll.class)) {
             throw new ParameterResolutionException(
                     "A shared cluster is valid for one test: use @OwnCluster in @BeforeAll");
         }
         var shared =
-                context.getRoot()
-                        .getStore(namespace())
+                context.getStore(StoreScope.LAUNCHER_SESSION, namespace())
                         .getOrComputeIfAbsent(
                                 SharedCluster.class,
                                 _ ->
@@ -91,8 +91,7 @@ abstract class PeerExtension<C extends RealCluster>
     @Override
     public void afterEach(ExtensionContext context) {
         var shared =
-                context.getRoot()
-                        .getStore(namespace())
+                context.getStore(StoreScope.LAUNCHER_SESSION, namespace())
                         .get(SharedCluster.class, SharedCluster.class);
         if (shared != null) {
             var test =

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ExtensionContext.StoreScope;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
@@ -21,8 +22,8 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 @Inherited
 @ExtendWith({RealCeph.Extension.class, LoopMountLock.class})
 public @interface RealCeph {
-    /// Checks the prerequisites, and keeps the shared cluster in JUnit's root store, which closes
-    /// it.
+    /// Checks the prerequisites, and keeps the shared cluster in the store of JUnit's session,
+    /// which closes it.
     final class Extension implements ExecutionCondition, ParameterResolver {
         @Override
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
@@ -36,8 +37,9 @@ public @interface RealCeph {
 
         @Override
         public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-            return context.getRoot()
-                    .getStore(ExtensionContext.Namespace.create(RealCeph.class))
+            return context.getStore(
+                            StoreScope.LAUNCHER_SESSION,
+                            ExtensionContext.Namespace.create(RealCeph.class))
                     .getOrComputeIfAbsent(
                             CephCluster.class, _ -> CephCluster.start(), CephCluster.class);
         }

@@ -1,0 +1,24 @@
+package dev.pileus.testkit.queue;
+
+import java.time.Duration;
+
+/// A test class in the queue.
+///
+/// @param tags the JUnit tag expression that its cases must match
+/// @param cases narrows the class down, as `$NESTED`, `#METHOD` or both do after its name; may be
+///   empty
+/// @param estimate its recorded wall time
+/// @param rank a job of a lower rank starts first; from [#OPTIONAL] on, it starts only if it can
+///   end within the run's time limit
+record Job(TestClass test, String tags, String cases, Duration estimate, int rank) {
+    static final int REQUIRED = 0;
+    static final int OPTIONAL = 1;
+
+    Job withRank(int newRank) {
+        return new Job(test, tags, cases, estimate, newRank);
+    }
+
+    String module() {
+        return test.module();
+    }
+}

@@ -1,0 +1,122 @@
+package dev.pileus.testkit.queue;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.pileus.testkit.DaemonStarts;
+import dev.pileus.testkit.DefaultRun;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Runs the sample classes below in real JVMs.
+@DefaultRun
+class QueueIT {
+    private static final TestClass THIS =
+            new TestClass("sample/src/test/java/dev/pileus/testkit/queue/QueueIT.java", "");
+
+    @TempDir private Path root;
+    private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+
+    @Test
+    void reportsEachCaseAndWhatItsClassHasCost() throws Exception {
+        var output = run(job("$Mixed#passes+is*", Job.REQUIRED), job("$Halting", Job.OPTIONAL));
+
+        assertThat(output.hasFailed()).isFalse();
+        assertThat(outcomes("$Mixed"))
+                .containsExactlyInAnyOrder(
+                        "passed passes()", "skipped isAborted() Assumption failed: no peer");
+        assertThat(root.resolve("times.tsv")).content().containsPattern("QueueIT\t\\d+\t\\d+\t1\n");
+        assertThat(printed.toString(UTF_8))
+                .contains("Left out for lack of time: 1 classes", THIS.name());
+    }
+
+    @Test
+    void failsWithACaseItsSetUpOrItsJvmAndGoesOn() throws Exception {
+        var output =
+                run(
+                        job("$Halting", Job.REQUIRED),
+                        job("$Unprepared", Job.REQUIRED),
+                        job("$Absent", Job.REQUIRED),
+                        job("$Mixed", Job.REQUIRED));
+
+        assertThat(output.hasFailed()).isTrue();
+        assertThat(outcomes("$Mixed")).contains("passed passes()", "failed fails()");
+        for (var sample : List.of("$Halting", "$Unprepared", "$Absent")) {
+            assertThat(outcomes(sample)).singleElement().asString().startsWith("failed");
+        }
+        assertThat(printed.toString(UTF_8))
+                .contains("The JVM ended with status 0", "no fixture", "wrong sum");
+    }
+
+    private QueueOutput run(Job... jobs) throws Exception {
+        Files.createSymbolicLink(root.resolve(".mvn"), Path.of("../../.mvn").toRealPath());
+        Files.writeString(
+                Files.createDirectories(root.resolve("sample/target")).resolve("test-class-path"),
+                "none");
+        var output =
+                new QueueOutput(
+                        new PrintStream(printed, true, UTF_8),
+                        root.resolve("times.tsv"),
+                        Duration.ZERO,
+                        false);
+        try (var queue =
+                new TestQueue(
+                        List.of(jobs),
+                        module -> new Worker(root, module, "target", root),
+                        output)) {
+            output.summarize(queue.run(Duration.ZERO));
+        }
+        return output;
+    }
+
+    private List<String> outcomes(String sample) throws Exception {
+        return Files.readAllLines(root.resolve(THIS.name() + sample + ".tsv")).stream()
+                .map(line ->
+                        line.replace("\t" + THIS.name() + sample, "").replace('\t', ' ').strip())
+                .toList();
+    }
+
+    private static Job job(String cases, int rank) {
+        return new Job(THIS, "none()", cases, Duration.ofSeconds(1), rank);
+    }
+
+    static class Mixed {
+        @Test
+        void passes() {
+            System.out.print(DaemonStarts.LINE + "m1");
+            assertThat(Path.of("").toAbsolutePath()).hasFileName("sample");
+        }
+
+        @Test
+        void fails() {
+            assertThat(List.of(1)).as("wrong sum").isEmpty();
+        }
+
+        @Test
+        void isAborted() {
+            assumeTrue(false, "no peer");
+        }
+    }
+
+    static class Unprepared extends Mixed {
+        @BeforeAll
+        static void prepare() {
+            throw new IllegalStateException("no fixture");
+        }
+    }
+
+    static class Halting {
+        @Test
+        void endsItsJvm() {
+            Runtime.getRuntime().halt(0);
+        }
+    }
+}
