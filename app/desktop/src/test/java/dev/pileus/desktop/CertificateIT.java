@@ -3,6 +3,7 @@ package dev.pileus.desktop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.store.Link;
+import dev.pileus.testkit.DefaultRun;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.PeerMember;
 import dev.pileus.testkit.PileusCluster;
@@ -25,8 +26,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The certificate of real clusters is replaced under a console that is connected by it.
-@RealIncus
-@RealPileus
 @ExtendWith(Desktop.class)
 class CertificateIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -34,11 +33,14 @@ class CertificateIT {
     @TempDir private Path directory;
 
     @Test
+    @RealIncus
     void isReplacedUnderTheConsoleOnIncus(IncusCluster incus) throws Exception {
         isReplacedUnderTheConsole(incus);
     }
 
     @Test
+    @RealPileus
+    @DefaultRun
     void isReplacedUnderTheConsoleOnPileus(PileusCluster pileus) throws Exception {
         isReplacedUnderTheConsole(pileus);
     }
@@ -96,11 +98,13 @@ class CertificateIT {
     }
 
     @Test
+    @RealIncus
     void isReplacedByAPairOfOnesOwnOnIncus(IncusCluster incus) throws Exception {
         isReplacedByAPairOfOnesOwn(incus);
     }
 
     @Test
+    @RealPileus
     void isReplacedByAPairOfOnesOwnOnPileus(PileusCluster pileus) throws Exception {
         isReplacedByAPairOfOnesOwn(pileus);
     }
@@ -127,6 +131,7 @@ class CertificateIT {
     }
 
     @Test
+    @RealIncus
     void isRefusedToLimitedClients(IncusCluster cluster) throws Exception {
         var before = cluster.fingerprint();
         var added =
@@ -146,11 +151,13 @@ class CertificateIT {
     }
 
     @Test
+    @RealIncus
     void survivesSilenceOnIncus(IncusCluster incus) throws Exception {
         survivesSilence(incus, "There was no answer");
     }
 
     @Test
+    @RealPileus
     void survivesSilenceOnPileus(PileusCluster pileus) throws Exception {
         survivesSilence(pileus, "\" is offline");
     }

@@ -9,12 +9,14 @@ import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.wizards.connect.ConnectServices;
 import dev.pileus.model.connections.IdentityChoice;
 import dev.pileus.model.connections.SavedConnection;
+import dev.pileus.testkit.DefaultRun;
 import dev.pileus.testkit.FreePorts;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LoopbackSsh;
 import dev.pileus.testkit.OwnCluster;
 import dev.pileus.testkit.PeerMember;
 import dev.pileus.testkit.PileusCluster;
+import dev.pileus.testkit.PileusScript;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealIncus;
 import dev.pileus.testkit.RealPileus;
@@ -35,8 +37,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Two of three members are lost for good: the third goes on alone, and the lost ones are replaced;
 /// all by the window.
-@RealIncus
-@RealPileus
 @ExtendWith(Desktop.class)
 class DatabaseRepairIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
@@ -44,6 +44,7 @@ class DatabaseRepairIT {
     @TempDir private Path directory;
 
     @Test
+    @RealIncus
     void theSurvivorGoesOnWithIncusBySsh(@OwnCluster IncusCluster incus) throws Exception {
         try (var ssh = new LoopbackSsh(Files.createDirectory(directory.resolve("ssh")));
                 var window = open()) {
@@ -64,6 +65,8 @@ class DatabaseRepairIT {
     }
 
     @Test
+    @RealPileus
+    @DefaultRun
     void everythingIsDeadWhenTheConsoleStarts(@OwnCluster PileusCluster pileus) throws Exception {
         ConnectServices.in(directory.resolve("settings"), Clock.systemUTC())
                 .book()
@@ -93,12 +96,16 @@ class DatabaseRepairIT {
 
     /// The admin command of our engine as it was just built.
     private static String engine() throws IOException {
-        return "env PILEUS_BUILD=target JAVA_HOME=%s %s engine"
-                .formatted(System.getProperty("java.home"), Path.of("../../pileus").toRealPath());
+        return "env PILEUS_BUILD=%s JAVA_HOME=%s %s engine"
+                .formatted(
+                        PileusScript.BUILD,
+                        System.getProperty("java.home"),
+                        Path.of("../../pileus").toRealPath());
     }
 
     /// Our engine forgets them by itself.
     @Test
+    @RealIncus
     void forgetsWhomOnlyTheDatabaseCounts(@OwnCluster IncusCluster incus) throws Exception {
         var left = incus.member("m3").hostAndPort();
         incus.killDaemon("m3");
@@ -142,11 +149,13 @@ class DatabaseRepairIT {
     }
 
     @Test
+    @RealIncus
     void theMembersMoveToOtherAddressesOnIncus(@OwnCluster IncusCluster incus) throws Exception {
         theMembersMoveToOtherAddresses(incus, "incus admin");
     }
 
     @Test
+    @RealPileus
     void theMembersMoveToOtherAddressesOnPileus(@OwnCluster PileusCluster pileus) throws Exception {
         theMembersMoveToOtherAddresses(pileus, engine());
     }

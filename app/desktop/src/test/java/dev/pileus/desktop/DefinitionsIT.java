@@ -14,6 +14,7 @@ import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealIncus;
 import dev.pileus.testkit.RealLxd;
 import dev.pileus.testkit.RealPileus;
+import dev.pileus.testkit.Slow;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,9 +25,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Storage pools, profiles and projects come and go in the hands of a user.
-@RealIncus
-@RealLxd
-@RealPileus
 @ExtendWith(Desktop.class)
 class DefinitionsIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -36,17 +34,21 @@ class DefinitionsIT {
     private final SceneRobot robot = new SceneRobot();
 
     @Test
-    @DefaultRun
+    @RealIncus
+    @Slow
     void poolsAreCreatedPerMemberOnIncus(IncusCluster incus) throws Exception {
         poolsAreCreatedPerMember(incus);
     }
 
     @Test
+    @RealLxd
     void poolsAreCreatedPerMemberOnLxd(LxdCluster lxd) throws Exception {
         poolsAreCreatedPerMember(lxd);
     }
 
     @Test
+    @RealPileus
+    @DefaultRun
     void poolsAreCreatedPerMemberOnPileus(PileusCluster pileus) throws Exception {
         poolsAreCreatedPerMember(pileus);
     }
@@ -136,11 +138,13 @@ class DefinitionsIT {
     }
 
     @Test
+    @RealIncus
     void aPoolIsStoppedHalfWayOnIncus(IncusCluster incus) throws Exception {
         aPoolIsStoppedHalfWay(incus);
     }
 
     @Test
+    @RealPileus
     void aPoolIsStoppedHalfWayOnPileus(PileusCluster pileus) throws Exception {
         aPoolIsStoppedHalfWay(pileus);
     }
@@ -170,11 +174,13 @@ class DefinitionsIT {
 
     /// A pool is begun without the member that is down, and finished when it is back.
     @Test
+    @RealIncus
     void beginsAPoolWhileAMemberIsDownOnIncus(IncusCluster incus) throws Exception {
         beginsAPoolWhileAMemberIsDown(incus);
     }
 
     @Test
+    @RealPileus
     void beginsAPoolWhileAMemberIsDownOnPileus(PileusCluster pileus) throws Exception {
         beginsAPoolWhileAMemberIsDown(pileus);
     }
@@ -220,6 +226,7 @@ class DefinitionsIT {
 
     /// The settings of a member that was down when the wizard opened may erase a disk.
     @Test
+    @RealPileus
     void createsNoPoolWithUnreadSettingsOnPileus(PileusCluster pileus) throws Exception {
         var pool = new Entity.StoragePool("unread");
         for (var member : pileus.members()) {
@@ -255,12 +262,14 @@ class DefinitionsIT {
     }
 
     @Test
+    @RealIncus
     void profilesAndProjectsOnIncus(IncusCluster incus) throws Exception {
         profilesAndProjects(incus);
     }
 
     /// LXD 5.0 knows fewer features.
     @Test
+    @RealLxd
     void createsAProjectOnLxd(LxdCluster lxd) throws Exception {
         try (var window = open(lxd)) {
             window.run("project.create");
@@ -273,6 +282,7 @@ class DefinitionsIT {
     }
 
     @Test
+    @RealPileus
     void profilesAndProjectsOnPileus(PileusCluster pileus) throws Exception {
         profilesAndProjects(pileus);
     }

@@ -16,6 +16,7 @@ import dev.pileus.testkit.RealContainers;
 import dev.pileus.testkit.RealIncus;
 import dev.pileus.testkit.RealLxd;
 import dev.pileus.testkit.RealPileus;
+import dev.pileus.testkit.Slow;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,9 +27,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Instances are made, used, copied and deleted in the hands of a user.
-@RealIncus
-@RealLxd
-@RealPileus
 @RealContainers
 @ExtendWith(Desktop.class)
 class InstancesIT {
@@ -43,17 +41,21 @@ class InstancesIT {
     @TempDir private Path settings;
 
     @Test
-    @DefaultRun
+    @RealIncus
+    @Slow
     void instancesOnIncus(IncusCluster incus) throws Exception {
         instances(incus);
     }
 
     @Test
+    @RealLxd
     void instancesOnLxd(LxdCluster lxd) throws Exception {
         instances(lxd);
     }
 
     @Test
+    @RealPileus
+    @DefaultRun
     void instancesOnPileus(PileusCluster pileus) throws Exception {
         instances(pileus);
     }
@@ -163,11 +165,13 @@ class InstancesIT {
     }
 
     @Test
+    @RealIncus
     void goesOnWhereItBrokeOffOnIncus(IncusCluster incus) throws Exception {
         goesOnWhereItBrokeOff(incus);
     }
 
     @Test
+    @RealPileus
     void goesOnWhereItBrokeOffOnPileus(PileusCluster pileus) throws Exception {
         goesOnWhereItBrokeOff(pileus);
     }
@@ -236,11 +240,13 @@ class InstancesIT {
     }
 
     @Test
+    @RealIncus
     void aCreationIsStoppedOnIncus(IncusCluster incus) throws Exception {
         aCreationIsStopped(incus);
     }
 
     @Test
+    @RealPileus
     void aCreationIsStoppedOnPileus(PileusCluster pileus) throws Exception {
         aCreationIsStopped(pileus);
     }

@@ -20,6 +20,7 @@ import dev.pileus.testkit.RealIncus;
 import dev.pileus.testkit.RealIncus6;
 import dev.pileus.testkit.RealLxd;
 import dev.pileus.testkit.RealPileus;
+import dev.pileus.testkit.Slow;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -33,9 +34,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Drags members of real clusters into maintenance and back, and looks at what the servers say.
-@RealIncus
-@RealLxd
-@RealPileus
 @ExtendWith(Desktop.class)
 class MaintenanceIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -45,13 +43,15 @@ class MaintenanceIT {
     private final SceneRobot robot = new SceneRobot();
 
     @Test
-    @DefaultRun
+    @RealIncus
+    @Slow
     void evacuatesAndRestoresByDragOnIncus(IncusCluster incus) throws Exception {
         evacuatesAndRestoresTheThird(incus);
     }
 
     @Test
     @RealContainers
+    @RealPileus
     @DefaultRun
     void evacuatesAndRestoresByDragOnPileus(PileusCluster pileus) throws Exception {
         evacuatesAndRestoresTheThird(pileus);
@@ -71,6 +71,7 @@ class MaintenanceIT {
     }
 
     @Test
+    @RealLxd
     void evacuatesAndRestoresByDragOnLxd(LxdCluster lxd) throws Exception {
         lxd.tidy();
         for (int i = 1; i <= 4; i++) {
@@ -158,6 +159,7 @@ class MaintenanceIT {
     }
 
     @Test
+    @RealIncus
     void changesNothingOnEscOrADropElsewhere(IncusCluster incus) throws Exception {
         incus.tidy();
         incus.launch("still", "m2");

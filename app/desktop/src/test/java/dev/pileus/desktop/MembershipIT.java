@@ -12,9 +12,11 @@ import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealCluster;
+import dev.pileus.testkit.RealContainers;
 import dev.pileus.testkit.RealIncus;
 import dev.pileus.testkit.RealLxd;
 import dev.pileus.testkit.RealPileus;
+import dev.pileus.testkit.Slow;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -24,9 +26,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A server comes into real clusters and goes again, all by the window.
-@RealIncus
-@RealLxd
-@RealPileus
 @ExtendWith(Desktop.class)
 class MembershipIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -34,17 +33,22 @@ class MembershipIT {
     @TempDir private Path settings;
 
     @Test
-    @DefaultRun
+    @RealIncus
+    @Slow
     void comesAndGoesOnIncus(IncusCluster incus) throws Exception {
         comesAndGoes(incus);
     }
 
     @Test
+    @RealLxd
     void comesAndGoesOnLxd(LxdCluster lxd) throws Exception {
         comesAndGoes(lxd);
     }
 
     @Test
+    @RealPileus
+    @RealContainers
+    @DefaultRun
     void comesAndGoesOnPileus(PileusCluster pileus) throws Exception {
         comesAndGoes(pileus);
     }
@@ -168,16 +172,19 @@ class MembershipIT {
     }
 
     @Test
+    @RealIncus
     void aJoinThatBreaksOffLeavesNothingOnIncus(IncusCluster incus) throws Exception {
         aJoinThatBreaksOffLeavesNothing(incus);
     }
 
     @Test
+    @RealLxd
     void aJoinThatBreaksOffLeavesNothingOnLxd(LxdCluster lxd) throws Exception {
         aJoinThatBreaksOffLeavesNothing(lxd);
     }
 
     @Test
+    @RealPileus
     void aJoinThatBreaksOffLeavesNothingOnPileus(PileusCluster pileus) throws Exception {
         aJoinThatBreaksOffLeavesNothing(pileus);
     }
@@ -212,16 +219,19 @@ class MembershipIT {
     }
 
     @Test
+    @RealIncus
     void aServerThatDiesWhileItJoinsOnIncus(IncusCluster incus) throws Exception {
         aServerThatDiesWhileItJoins(incus);
     }
 
     @Test
+    @RealLxd
     void aServerThatDiesWhileItJoinsOnLxd(LxdCluster lxd) throws Exception {
         aServerThatDiesWhileItJoins(lxd);
     }
 
     @Test
+    @RealPileus
     void aServerThatDiesWhileItJoinsOnPileus(PileusCluster pileus) throws Exception {
         aServerThatDiesWhileItJoins(pileus);
     }
@@ -250,11 +260,13 @@ class MembershipIT {
     }
 
     @Test
+    @RealIncus
     void aServerThatTrustsTheConsoleJoinsOnIncus(IncusCluster incus) throws Exception {
         aServerThatTrustsTheConsoleJoins(incus);
     }
 
     @Test
+    @RealPileus
     void aServerThatTrustsTheConsoleJoinsOnPileus(PileusCluster pileus) throws Exception {
         aServerThatTrustsTheConsoleJoins(pileus);
     }
@@ -289,16 +301,19 @@ class MembershipIT {
     }
 
     @Test
+    @RealIncus
     void aMemberThatDiesBeforeItIsRemovedOnIncus(IncusCluster incus) throws Exception {
         aMemberThatDiesBeforeItIsRemoved(incus);
     }
 
     @Test
+    @RealLxd
     void aMemberThatDiesBeforeItIsRemovedOnLxd(LxdCluster lxd) throws Exception {
         aMemberThatDiesBeforeItIsRemoved(lxd);
     }
 
     @Test
+    @RealPileus
     void aMemberThatDiesBeforeItIsRemovedOnPileus(PileusCluster pileus) throws Exception {
         aMemberThatDiesBeforeItIsRemoved(pileus);
     }

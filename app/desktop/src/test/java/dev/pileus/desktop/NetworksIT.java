@@ -6,11 +6,13 @@ import static org.awaitility.Awaitility.await;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.store.Entity;
 import dev.pileus.testkit.Command;
+import dev.pileus.testkit.DefaultRun;
 import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealCluster;
+import dev.pileus.testkit.RealContainers;
 import dev.pileus.testkit.RealIncus;
 import dev.pileus.testkit.RealIncus6;
 import dev.pileus.testkit.RealLxd;
@@ -24,9 +26,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Networks come and go in the hands of a user.
-@RealIncus
-@RealLxd
-@RealPileus
 @ExtendWith(Desktop.class)
 class NetworksIT {
     private static final String UNUSED = "no instance uses it here";
@@ -36,6 +35,7 @@ class NetworksIT {
 
     /// Incus 7 reports the state of a macvlan network's parent interface.
     @Test
+    @RealIncus
     void networksOnIncus(IncusCluster incus) throws Exception {
         macvlanNetworks(incus, "Up · MTU 65536");
     }
@@ -82,6 +82,7 @@ class NetworksIT {
     }
 
     @Test
+    @RealLxd
     void networksOnLxd(LxdCluster lxd) throws Exception {
         try (var window = open(lxd)) {
             begin(window, "shared", "macvlan");
@@ -96,6 +97,9 @@ class NetworksIT {
     }
 
     @Test
+    @RealPileus
+    @RealContainers
+    @DefaultRun
     void networksOnPileus(PileusCluster pileus) throws Exception {
         addLink("pileus-it0");
         try (var window = open(pileus)) {
@@ -175,11 +179,13 @@ class NetworksIT {
     }
 
     @Test
+    @RealIncus
     void aNetworkIsStoppedHalfWayOnIncus(IncusCluster incus) throws Exception {
         aNetworkIsStoppedHalfWay(incus, "half", "macvlan");
     }
 
     @Test
+    @RealPileus
     void aNetworkIsStoppedHalfWayOnPileus(PileusCluster pileus) throws Exception {
         aNetworkIsStoppedHalfWay(pileus, "pileus-it2", "bridge");
     }
@@ -205,11 +211,13 @@ class NetworksIT {
     }
 
     @Test
+    @RealIncus
     void beginsANetworkWhileAMemberIsDownOnIncus(IncusCluster incus) throws Exception {
         beginsANetworkWhileAMemberIsDown(incus, "late", "macvlan");
     }
 
     @Test
+    @RealPileus
     void beginsANetworkWhileAMemberIsDownOnPileus(PileusCluster pileus) throws Exception {
         beginsANetworkWhileAMemberIsDown(pileus, "pileus-it1", "bridge");
     }
