@@ -112,14 +112,22 @@ class TestOutputTest {
         var script =
                 """
                 set -eo pipefail
-                root=$0 failing=$1 CI=
+                root=$0 failing=$1 JAVA_HOME=$2 CI=
                 . "$root/.ci/tests"
                 mkdir "$root/target" && touch "$test_log"
                 maven() { [[ " $* " != *" $failing "* ]] || return 7; }
                 run_checks
                 """;
 
-        var ended = Command.of("bash", "-c", script, root.toString(), failingGoal).run();
+        var ended =
+                Command.of(
+                                "bash",
+                                "-c",
+                                script,
+                                root.toString(),
+                                failingGoal,
+                                System.getProperty("java.home"))
+                        .run();
 
         assertThat(ended.exitCode()).as(ended.errors()).isEqualTo(status);
     }

@@ -10,13 +10,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// The scripts behind `./pileus test`.
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "The scripts need bash")
@@ -37,34 +37,31 @@ class TestScriptsTest {
     @TempDir private Path folder;
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "for n in 1 2 3 4 5; do classes_of_part $n 5; done",
-                "slow_classes; for n in 1 2 3 4 5; do classes_of_share $n 5; done"
-            })
-    void dealsOutEveryIntegrationTestClassOnce(String dealing) throws IOException {
-        var script = "root=$0; . \"$root/.ci/tests\"; " + dealing;
-        var dealt = Command.of("bash", "-c", script, ROOT.toString()).output().lines().toList();
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    RequestWalkTest          | app/model |
+                    MapZoomIT                | app/desktop,engine/testkit | MapZoomIT.java
+                    RepairIT#repairs         | engine/cli,engine/testkit,engine/server,engine/cli | RepairIT.java#repairs
+                    SizesTest,raft.KillIT    | engine/base,engine/database,engine/testkit | KillIT.java
+                    SizesTest RequestW*Test  | engine/base,app/model |
+                    """)
+    void buildsWhatNamedTestsNeed(String names, String modules, @Nullable String queued) {
+        var script =
+                """
+                set -ef; root=$0; . "$root/.ci/tests"; names=($1); set +f
+                logged_maven() { echo "$*"; }
+                run_queue() { echo "queue ${3##*/}"; }
+                find_named_tests "${names[@]}" && run_named
+                """;
 
-        try (var files = Files.walk(ROOT)) {
-            assertThat(dealt)
-                    .hasSizeGreaterThan(100)
-                    .containsExactlyInAnyOrderElementsOf(
-                            files.map(Path::toString)
-                                    .filter(file -> file.endsWith("IT.java"))
-                                    .map(file -> file.replaceAll(".*/src/test/java/", ""))
-                                    .toList());
-        }
-    }
+        var calls =
+                Command.of("bash", "-c", script, ROOT.toString(), names).output().lines().toList();
 
-    @Test
-    void findsTheSlowTestsThatEveryPartRuns() {
-        var script = "root=$0; . \"$root/.ci/tests\"; slow_classes";
-
-        assertThat(Command.of("bash", "-c", script, ROOT.toString()).output().lines())
-                .contains("dev/pileus/desktop/CutTextsIT.java")
-                .contains("dev/pileus/cli/cluster/LatestReleaseIT.java")
-                .doesNotContain("dev/pileus/desktop/MaintenanceIT.java");
+        assertThat(calls.getFirst()).contains("-Punchecked").endsWith("-pl " + modules + " -am");
+        assertThat(calls.subList(1, calls.size()))
+                .isEqualTo(queued == null ? List.of() : List.of("queue " + queued));
     }
 
     @ParameterizedTest
@@ -73,6 +70,9 @@ class TestScriptsTest {
         "--part 0/5, such as 3/5",
         "--part 6/5, such as 3/5",
         "--share 3, --share takes a number",
+        "--changed soon, --changed takes whole minutes",
+        "SizesTest NoSuchIT, no test class called 'NoSuchIT'",
+        "SizesTest --all, does not expect '--all'",
         "--fuzz soon, whole minutes",
         "--host lvm floppy, some of: install",
         "--all --quick, does not expect '--quick'",
@@ -93,6 +93,19 @@ class TestScriptsTest {
         assertThat(ended.output())
                 .contains("  No \"lxd\": apt-get install lxd\n    JoinIT (1)")
                 .contains("  needs root\n    MountTest (1)", "1 passed, 0 failed, 2 skipped");
+    }
+
+    @Test
+    void countsTheResultsOfTheQueueToo() throws IOException {
+        var reports = Files.createDirectories(folder.resolve("target/queue-reports"));
+        Files.writeString(
+                reports.resolve("a.B.tsv"), "failed\ta.B\tx\t\nskipped\ta.B\ty\tno lxd\n");
+        Files.writeString(reports.resolve("a.B.txt"), "a.B.x <<< FAILURE!\nwrong sum\n");
+
+        var ended = report("", PASSED);
+
+        assertThat(ended.exitCode()).isEqualTo(1);
+        assertThat(ended.output()).contains("no lxd", "wrong sum", "1 passed, 1 failed, 1 skipped");
     }
 
     @Test
