@@ -37,7 +37,7 @@ public record JoinPlacement(
         settings = List.copyOf(settings);
     }
 
-    /// The JSON form of a placement, stored in the server configuration under [#key()].
+    /// The JSON form of a placement, stored in the server configuration under [#key].
     private record Value(
             String failureDomain,
             List<String> groups,
