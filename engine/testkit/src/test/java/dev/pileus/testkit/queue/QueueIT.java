@@ -109,7 +109,7 @@ class QueueIT {
     static class Unprepared extends Mixed {
         @BeforeAll
         static void prepare() {
-            throw new IllegalStateException("no fixture");
+            assertThat(Path.of("absent")).as("no fixture").exists();
         }
     }
 
