@@ -653,7 +653,7 @@
           </environmentVariables>
         </configuration>
       </plugin>
-      <!-- *IT: real peers, several members or a window. ./pileus test runs them from the testkit's queue instead -->
+      <!-- *IT: real peers, several members or a window. ./pileus test runs both kinds from the testkit's queue instead -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>

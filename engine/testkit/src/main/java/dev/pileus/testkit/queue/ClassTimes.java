@@ -14,9 +14,6 @@ final class ClassTimes {
     private static final String HEADER =
             "# format 1: class, wall time (s), processor time (s), daemon starts";
 
-    /// Assumed for a class that the table lacks.
-    private static final Duration UNKNOWN_WALL_TIME = Duration.ofMinutes(1);
-
     record Cost(Duration wall, Duration processor, int daemonStarts) {
         Cost plus(Cost other) {
             return new Cost(
@@ -54,9 +51,10 @@ final class ClassTimes {
         costs.merge(className, cost, Cost::plus);
     }
 
+    /// Returns the recorded time, or a typical one for a class that the table lacks.
     Duration wallTime(TestClass test) {
         var cost = costs.get(test.name());
-        return cost == null ? UNKNOWN_WALL_TIME : cost.wall();
+        return cost == null ? Duration.ofSeconds(test.isIntegrationTest() ? 60 : 1) : cost.wall();
     }
 
     Cost total() {

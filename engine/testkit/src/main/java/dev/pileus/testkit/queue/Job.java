@@ -18,7 +18,14 @@ record Job(TestClass test, String tags, String cases, Duration estimate, int ran
         return new Job(test, tags, cases, estimate, newRank);
     }
 
-    String module() {
-        return test.module();
+    boolean fitsInto(Duration timeLeft) {
+        return rank == REQUIRED || estimate.compareTo(timeLeft) < 0;
     }
+
+    JvmKind jvmKind() {
+        return new JvmKind(test.module(), test.isIntegrationTest());
+    }
+
+    /// The jobs that can share a JVM. As under Maven, unit tests and integration tests do not.
+    record JvmKind(String module, boolean integration) {}
 }

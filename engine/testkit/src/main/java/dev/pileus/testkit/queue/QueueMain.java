@@ -42,7 +42,7 @@ final class QueueMain {
         try (var queue =
                 new TestQueue(
                         jobs(selection, kind, parameters),
-                        module -> new Worker(root, module, build, reports),
+                        jvm -> new Worker(root, jvm, build, reports),
                         output)) {
             output.summarize(queue.run(limit.minus(elapsed)));
         }
@@ -53,7 +53,7 @@ final class QueueMain {
             throws IOException {
         return switch (kind) {
             case "default" -> selection.defaultRun();
-            case "all" -> selection.integrationTests();
+            case "all" -> selection.allTests();
             case "long" -> selection.longTests();
             case "share" -> share(selection, parameters);
             case "part" ->
@@ -63,7 +63,7 @@ final class QueueMain {
                             .toList();
             case "changed" ->
                     selection.ranked(
-                            new ChangeRanking(selection.classes())
+                            new ChangeRanking(selection.integrationTests())
                                     .orderFor(RecentChange.read(selection.root())));
             case "named" -> parameters.stream().map(selection::named).toList();
             default -> throw new IllegalArgumentException("No kind of run is called " + kind);

@@ -15,6 +15,7 @@ import java.util.List;
 /// Prints the progress and the failures of a run, and records what each class has cost.
 final class QueueOutput {
     private static final Duration QUIET_LIMIT = Duration.ofMinutes(2);
+    private static final Duration SLOW_CLASS = Duration.ofSeconds(10);
     private static final int FAILURE_LINES = 60;
 
     private final PrintStream out;
@@ -43,14 +44,17 @@ final class QueueOutput {
         }
         var test = result.job().test();
         times.add(test.name(), result.cost());
-        times.write(timesFile);
         var failures = report.readFailures();
-        progress(
-                "%s, %s s%s"
-                        .formatted(
-                                test.simpleName(),
-                                seconds(result.cost().wall()),
-                                failures.isEmpty() ? "" : ", FAILED"));
+        var wall = result.cost().wall();
+        if (test.isIntegrationTest() || wall.compareTo(SLOW_CLASS) >= 0 || !failures.isEmpty()) {
+            progress(
+                    "%s, %s s%s"
+                            .formatted(
+                                    test.simpleName(),
+                                    seconds(wall),
+                                    failures.isEmpty() ? "" : ", FAILED"));
+            times.write(timesFile); // an interrupted run keeps its times
+        }
         if (!failures.isEmpty()) {
             failed = true;
             failures.stream()
@@ -75,7 +79,8 @@ final class QueueOutput {
         }
     }
 
-    void summarize(List<Job> leftOut) {
+    void summarize(List<Job> leftOut) throws IOException {
+        times.write(timesFile);
         var total = times.total();
         out.printf(
                 "The classes took %s s, %s s of processor time and %s daemon starts; see %s%n",

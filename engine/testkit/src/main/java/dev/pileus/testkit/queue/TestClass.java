@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// A test class, as its source file describes it.
 ///
@@ -14,20 +15,16 @@ import java.util.regex.Pattern;
 record TestClass(String file, String source) {
     private static final String SOURCES = "/src/test/java/";
     private static final Pattern SLOW = Pattern.compile("(?m)^ *@(Slow|Tag\\(\"slow\"\\))");
-    private static final Pattern HOST_LOCK = Pattern.compile("(?m)^ *@Real(Btrfs|Ceph|Zfs)");
 
-    /// Finds the integration tests, and the unit tests that have slow cases, in the order of their
-    /// paths.
+    /// Finds the test classes of all modules, in the order of their paths.
     static List<TestClass> findAll(Path root) throws IOException {
         var classes = new ArrayList<TestClass>();
         for (var part : List.of("app", "engine")) {
             try (var files = Files.walk(root.resolve(part))) {
                 for (var path : files.filter(TestClass::isTestSource).sorted().toList()) {
-                    var test =
-                            new TestClass(root.relativize(path).toString(), Files.readString(path));
-                    if (test.isIntegrationTest() || test.hasSlowCases()) {
-                        classes.add(test);
-                    }
+                    classes.add(
+                            new TestClass(
+                                    root.relativize(path).toString(), Files.readString(path)));
                 }
             }
         }
@@ -76,7 +73,7 @@ record TestClass(String file, String source) {
 
     /// Returns whether the class takes a lock that only one JVM of a machine can hold.
     boolean takesHostLock() {
-        return HOST_LOCK.matcher(source).find();
+        return Stream.of("@RealBtrfs", "@RealCeph", "@RealZfs").anyMatch(source::contains);
     }
 
     @Override

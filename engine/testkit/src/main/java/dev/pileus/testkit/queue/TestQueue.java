@@ -1,5 +1,6 @@
 package dev.pileus.testkit.queue;
 
+import dev.pileus.testkit.queue.Job.JvmKind;
 import dev.pileus.testkit.queue.Worker.Result;
 import java.io.IOException;
 import java.time.Duration;
@@ -23,7 +24,7 @@ final class TestQueue implements AutoCloseable {
     private static final double IDLE_PROCESSORS = 0.6;
 
     interface WorkerFactory {
-        Worker start(String module) throws IOException;
+        Worker start(JvmKind kind) throws IOException;
     }
 
     private final int processors = Runtime.getRuntime().availableProcessors();
@@ -67,14 +68,14 @@ final class TestQueue implements AutoCloseable {
 
     private void startJobs(int wanted, Duration timeLeft) throws IOException {
         while (running.size() < wanted) {
-            var idleModules = idleWorkers.stream().map(Worker::module).toList();
-            var next = pending.take(running.values(), idleModules, timeLeft);
+            var idleKinds = idleWorkers.stream().map(Worker::kind).toList();
+            var next = pending.take(running.values(), idleKinds, timeLeft);
             if (next.isEmpty()) {
                 return;
             }
             var job = next.get();
-            int index = idleModules.lastIndexOf(job.module());
-            var worker = index < 0 ? workers.start(job.module()) : idleWorkers.remove(index);
+            int index = idleKinds.lastIndexOf(job.jvmKind());
+            var worker = index < 0 ? workers.start(job.jvmKind()) : idleWorkers.remove(index);
             running.put(worker, job);
             var _ = results.submit(() -> worker.run(job));
         }
@@ -97,7 +98,7 @@ final class TestQueue implements AutoCloseable {
     /// Ends idle JVMs, whose shared clusters take memory and processor time.
     private void closeSurplusWorkers() {
         for (var worker : List.copyOf(idleWorkers)) {
-            if (idleWorkers.size() > processors || !pending.hasJobOf(worker.module())) {
+            if (idleWorkers.size() > processors || !pending.hasJobFor(worker.kind())) {
                 idleWorkers.remove(worker);
                 threads.execute(worker::close);
             }

@@ -21,24 +21,30 @@ record TestSelection(Path root, List<TestClass> classes, ClassTimes times) {
     /// The recorded time of the jobs that share a rank, and that the queue may therefore reorder.
     private static final Duration TIME_PER_RANK = Duration.ofMinutes(10);
 
-    /// Returns the integration tests of the default run; Maven runs its unit tests.
+    /// Returns the default run. The table has no times for it, and most of its time goes into the
+    /// few classes that start clusters.
     List<Job> defaultRun() {
-        return classes.stream()
-                .filter(TestClass::isIntegrationTest)
-                .map(test -> job(test, defaultTags(test), ""))
-                .toList();
+        var jobs = new ArrayList<Job>();
+        for (var test : classes) {
+            var estimate = Duration.ofMillis(test.source().contains("@DefaultRun") ? 30_000 : 300);
+            jobs.add(new Job(test, defaultTags(test), "", estimate, Job.REQUIRED));
+        }
+        return jobs;
     }
 
     List<Job> longTests() {
-        return classes.stream().map(test -> job(test, longTags(test), "")).toList();
+        return classes.stream()
+                .filter(test -> test.isIntegrationTest() || test.hasSlowCases())
+                .map(test -> job(test, longTags(test), ""))
+                .toList();
     }
 
-    /// Returns the integration tests; Maven runs all unit tests.
-    List<Job> integrationTests() {
-        return classes.stream()
-                .filter(TestClass::isIntegrationTest)
-                .map(test -> job(test, ALL_TAGS, ""))
-                .toList();
+    List<Job> allTests() {
+        return classes.stream().map(test -> job(test, ALL_TAGS, "")).toList();
+    }
+
+    List<TestClass> integrationTests() {
+        return classes.stream().filter(TestClass::isIntegrationTest).toList();
     }
 
     /// Returns the slow cases of the long tests, which every CI run includes.
@@ -95,15 +101,19 @@ record TestSelection(Path root, List<TestClass> classes, ClassTimes times) {
     }
 
     private String longTags(TestClass test) {
-        return test.isIntegrationTest() ? "!(%s)".formatted(defaultTags(test)) : "slow";
+        return "!(%s)".formatted(defaultTags(test));
     }
 
     private Job job(TestClass test, String tags, String cases) {
         return new Job(test, tags, cases, times.wallTime(test), Job.REQUIRED);
     }
 
-    /// Returns the property `default.tests` of the module's POM, or else of the project's.
+    /// Returns, for an integration test, the property `default.tests` of its module's POM or else
+    /// of the project's.
     private String defaultTags(TestClass test) {
+        if (!test.isIntegrationTest()) {
+            return "!slow";
+        }
         try {
             var poms =
                     Files.readString(root.resolve(test.module()).resolve("pom.xml"))

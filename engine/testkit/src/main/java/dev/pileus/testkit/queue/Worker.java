@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 
 import dev.pileus.testkit.DaemonStarts;
 import dev.pileus.testkit.queue.ClassTimes.Cost;
+import dev.pileus.testkit.queue.Job.JvmKind;
 import java.io.BufferedReader;
 import java.io.EOFException;
 import java.io.File;
@@ -23,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 final class Worker implements AutoCloseable {
     private static final Duration EXIT_TIMEOUT = Duration.ofMinutes(2);
 
-    private final String module;
+    private final JvmKind kind;
     private final Path reports;
     private final Process process;
     private final BlockingQueue<String> output = new LinkedBlockingQueue<>();
@@ -31,10 +32,10 @@ final class Worker implements AutoCloseable {
     /// Starts the JVM.
     ///
     /// @param build the build directory below each module, with the file `test-class-path`
-    Worker(Path root, String module, String build, Path reports) throws IOException {
-        this.module = module;
+    Worker(Path root, JvmKind kind, String build, Path reports) throws IOException {
+        this.kind = kind;
         this.reports = reports;
-        var built = root.resolve(module).resolve(build);
+        var built = root.resolve(kind.module()).resolve(build);
         var classPath =
                 List.of(
                         built.resolve("test-classes").toString(),
@@ -51,7 +52,9 @@ final class Worker implements AutoCloseable {
         builder.environment().put("CLASSPATH", String.join(File.pathSeparator, classPath));
         builder.environment().put("PILEUS_SHORT_LIVED", "yes");
         process =
-                builder.directory(root.resolve(module).toFile()).redirectErrorStream(true).start();
+                builder.directory(root.resolve(kind.module()).toFile())
+                        .redirectErrorStream(true)
+                        .start();
         // Also reads between two classes, so that a full pipe never blocks the JVM.
         Thread.ofPlatform().daemon().start(() -> read(process.inputReader(UTF_8)));
     }
@@ -66,8 +69,8 @@ final class Worker implements AutoCloseable {
         }
     }
 
-    String module() {
-        return module;
+    JvmKind kind() {
+        return kind;
     }
 
     boolean isAlive() {

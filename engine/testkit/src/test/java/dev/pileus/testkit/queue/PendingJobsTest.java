@@ -26,8 +26,9 @@ class PendingJobsTest {
         var later = job("app/model", "", 500).withRank(Job.OPTIONAL);
         var pending = new PendingJobs(List.of(brief, elsewhere, later));
 
-        assertThat(pending.take(List.of(), List.of("app/cli", "app/model"), HOUR)).contains(brief);
-        assertThat(pending.take(List.of(), List.of("app/model"), HOUR)).contains(elsewhere);
+        assertThat(pending.take(List.of(), List.of(brief.jvmKind(), later.jvmKind()), HOUR))
+                .contains(brief);
+        assertThat(pending.take(List.of(), List.of(later.jvmKind()), HOUR)).contains(elsewhere);
     }
 
     @Test

@@ -69,9 +69,7 @@ class QueueIT {
                         false);
         try (var queue =
                 new TestQueue(
-                        List.of(jobs),
-                        module -> new Worker(root, module, "target", root),
-                        output)) {
+                        List.of(jobs), jvm -> new Worker(root, jvm, "target", root), output)) {
             output.summarize(queue.run(Duration.ZERO));
         }
         return output;

@@ -66,7 +66,8 @@ class TestSelectionTest {
                 .isEqualTo("default | !(cluster | slow)");
         assertThat(tags(selection.longTests(), "ConsoleIT"))
                 .isEqualTo("!(default | !(cluster | slow))");
-        assertThat(tags(selection.longTests(), "RequestWalkTest")).isEqualTo("slow");
+        assertThat(tags(selection.defaultRun(), "RequestWalkTest")).isEqualTo("!slow");
+        assertThat(tags(selection.longTests(), "RequestWalkTest")).isEqualTo("!(!slow)");
     }
 
     private static String tags(List<Job> jobs, String simpleName) {
@@ -82,7 +83,9 @@ class TestSelectionTest {
         var jobs = selection.ranked(Comparator.comparing(TestClass::name));
 
         assertThat(jobs).map(Job::rank).isSorted();
-        assertThat(jobs).map(Job::test).hasSameElementsAs(selection.classes());
+        assertThat(jobs)
+                .map(Job::test)
+                .hasSameElementsAs(selection.longTests().stream().map(Job::test).toList());
         assertThat(jobs)
                 .filteredOn(job -> job.test().simpleName().equals("TagsIT"))
                 .map(Job::tags)
@@ -99,7 +102,7 @@ class TestSelectionTest {
         var job =
                 selection.named("engine/client/src/test/java/dev/pileus/client/JoinIT.java#joins*");
 
-        assertThat(job.module()).isEqualTo("engine/contract");
+        assertThat(job.jvmKind().module()).isEqualTo("engine/contract");
         assertThat(job.test().name()).isEqualTo("dev.pileus.client.JoinIT");
         assertThat(job.cases()).isEqualTo("#joins*");
     }
