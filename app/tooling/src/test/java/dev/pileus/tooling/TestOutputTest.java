@@ -107,8 +107,8 @@ class TestOutputTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"spotless:check, 7", "verify, 7", "none, 0"})
-    void theChecksFailWithTheFormatterOrTheBuild(String failingGoal, int status) {
+    @CsvSource({"spotless:check, 7", "verify, 7", "default, 7", "none, 0"})
+    void aRunFailsWithTheFormatterTheBuildOrTheQueue(String failingGoal, int status) {
         var script =
                 """
                 set -eo pipefail
@@ -116,7 +116,8 @@ class TestOutputTest {
                 . "$root/.ci/tests"
                 mkdir "$root/target" && touch "$test_log"
                 maven() { [[ " $* " != *" $failing "* ]] || return 7; }
-                run_checks
+                run_queue() { maven "$@"; }
+                run_checked default
                 """;
 
         var ended =
@@ -130,6 +131,9 @@ class TestOutputTest {
                         .run();
 
         assertThat(ended.exitCode()).as(ended.errors()).isEqualTo(status);
+        assertThat(Files.exists(root.resolve("target/checked")))
+                .as("the record that the checks have passed")
+                .isEqualTo(List.of("default", "none").contains(failingGoal));
     }
 
     @Test

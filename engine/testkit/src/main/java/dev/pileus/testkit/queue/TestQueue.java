@@ -20,8 +20,10 @@ import java.util.concurrent.TimeUnit;
 final class TestQueue implements AutoCloseable {
     private static final Duration IDLE_INTERVAL = Duration.ofSeconds(2);
 
-    /// The idle processor time, in processors, from which a further job starts.
-    private static final double IDLE_PROCESSORS = 0.6;
+    /// The idle processors from which the number of jobs rises, and below which it falls.
+    private static final double MANY_IDLE = 0.5;
+
+    private static final double FEW_IDLE = 0.2;
 
     interface WorkerFactory {
         Worker start(JvmKind kind) throws IOException;
@@ -47,15 +49,13 @@ final class TestQueue implements AutoCloseable {
         long began = System.nanoTime();
         long sampled = began;
         var use = ProcessorUse.now();
+        int wanted = processors;
         while (true) {
-            int wanted = processors;
             if (System.nanoTime() - sampled >= IDLE_INTERVAL.toNanos()) {
                 var earlier = use;
                 use = ProcessorUse.now();
                 sampled = System.nanoTime();
-                if (use.idleShareSince(earlier) * processors >= IDLE_PROCESSORS) {
-                    wanted = Math.clamp(running.size() + 1, processors, 2 * processors);
-                }
+                wanted = adjusted(wanted, use.idleShareSince(earlier) * processors);
             }
             startJobs(wanted, limit.minusNanos(System.nanoTime() - began));
             if (running.isEmpty()) {
@@ -64,6 +64,13 @@ final class TestQueue implements AutoCloseable {
             closeSurplusWorkers();
             awaitResult();
         }
+    }
+
+    private int adjusted(int wanted, double idleProcessors) {
+        if (idleProcessors >= MANY_IDLE) {
+            return Math.clamp(running.size() + 1, processors, 2 * processors);
+        }
+        return idleProcessors < FEW_IDLE ? Math.max(wanted - 1, processors) : wanted;
     }
 
     private void startJobs(int wanted, Duration timeLeft) throws IOException {

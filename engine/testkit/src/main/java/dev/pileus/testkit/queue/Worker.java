@@ -47,9 +47,10 @@ final class Worker implements AutoCloseable {
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "@" + root.resolve(".mvn/test-jvm.options"),
                         "-D" + DaemonStarts.PROPERTY + "=true",
+                        "-cp",
+                        String.join(File.pathSeparator, classPath),
                         WorkerMain.class.getName(),
                         reports.toString());
-        builder.environment().put("CLASSPATH", String.join(File.pathSeparator, classPath));
         builder.environment().put("PILEUS_SHORT_LIVED", "yes");
         process =
                 builder.directory(root.resolve(kind.module()).toFile())
