@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Tag;
 
 /// Adds an integration test to the default test run, `./pileus test`, which every submitted change
 /// waits for. Use it for the client's contract tests on Incus 7 and the Pileus engine, and for one
-/// end-to-end UI test per user task. Unit tests, and UI tests that need no cluster, are in that run
-/// without this annotation, unless they are [Slow].
+/// end-to-end UI test per core job, on the engine. Unit tests, and UI tests that need no cluster,
+/// are in that run without this annotation, unless they are [Slow].
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Tag(Tiers.DEFAULT)
