@@ -1,6 +1,7 @@
 package dev.pileus.desktop;
 
 import dev.pileus.testkit.Command;
+import dev.pileus.testkit.PileusScript;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ record PackagedConsole(Path home) {
                                 "-XX:+UseSerialGC",
                                 "-XX:TieredStopAtLevel=1",
                                 "-cp",
-                                Path.of("target", "app") + "/*",
+                                Path.of(PileusScript.BUILD, "app") + "/*",
                                 "dev.pileus.desktop.ConsoleMain"));
         words.addAll(List.of(arguments));
         return Command.of(words).in(environment()).within(TIMEOUT).run();
