@@ -108,6 +108,22 @@ class TestScriptsTest {
         assertThat(ended.output()).contains("no lxd", "wrong sum", "1 passed, 1 failed, 1 skipped");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "OneTest, 0",
+        "a.One*#sleeps+works, 0",
+        "OneTest#wor*, 0",
+        "OneTest#wor, 1",
+        "OneTest$Inner, 1",
+        "neTest, 1"
+    })
+    void failsIfANameHasMatchedNoTest(String name, int status) throws IOException {
+        assertThat(report("", PASSED).exitCode()).isZero();
+
+        assertThat(run("", ".ci/test-report", folder.toString(), "OneTest", name).exitCode())
+                .isEqualTo(status);
+    }
+
     @Test
     void aSkipFailsInCi() throws IOException {
         assertThat(report("true", PASSED).exitCode()).isZero();
