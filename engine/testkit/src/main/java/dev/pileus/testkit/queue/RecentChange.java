@@ -1,7 +1,9 @@
 package dev.pileus.testkit.queue;
 
 import dev.pileus.testkit.Command;
+import dev.pileus.testkit.Command.CommandFailedException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,14 +50,24 @@ record RecentChange(String file, String source, int age) {
         return changes;
     }
 
+    /// Returns git's output; none if git is missing or refuses, since the slow tests must still
+    /// run.
     private static List<String> git(Path root, String... arguments) {
         if (!Files.exists(root.resolve(".git"))) {
             return List.of();
         }
+        // The first commit of a shallow clone would list every file.
         var words =
-                new ArrayList<>(List.of("git", "-C", root.toString(), "-c", "diff.renames=false"));
+                new ArrayList<>(
+                        List.of("git", "-c", "diff.renames=false", "-c", "log.showRoot=false"));
+        words.addAll(List.of("-C", root.toString()));
         words.addAll(List.of(arguments));
-        return Command.of(words).output().lines().toList();
+        try {
+            return Command.of(words).output().lines().toList();
+        } catch (CommandFailedException | UncheckedIOException e) {
+            System.out.println("The changes cannot be read: " + e.getMessage());
+            return List.of();
+        }
     }
 
     /// Returns the file's name without its folder and extension.

@@ -11,6 +11,7 @@ import java.io.BufferedReader;
 import java.io.EOFException;
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -123,20 +124,23 @@ final class Worker implements AutoCloseable {
         }
     }
 
-    /// Ends the JVM after it has removed its shared clusters.
+    /// Ends the JVM after it has removed its shared clusters, and reports a failure if it cannot.
     @Override
     public void close() {
         try {
             process.getOutputStream().close();
-            if (process.waitFor(EXIT_TIMEOUT)) {
-                return;
+            if (!process.waitFor(EXIT_TIMEOUT) || process.exitValue() != 0) {
+                var report = new ClassReport(reports, kind.module().replace('/', '.'));
+                report.fail("the end of its JVM", new IOException(String.join("\n", output)));
+                report.write();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (IOException ended) {
-            return;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } finally {
+            process.destroyForcibly();
         }
-        process.destroyForcibly();
     }
 
     record Result(Worker worker, Job job, ClassReport report, Cost cost) {}

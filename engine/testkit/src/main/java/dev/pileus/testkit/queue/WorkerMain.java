@@ -28,6 +28,12 @@ final class WorkerMain {
     ///
     /// @param arguments the folder for [ClassReport]s
     static void main(String[] arguments) throws IOException {
+        // JavaFX's thread would keep the JVM alive.
+        Thread.currentThread()
+                .setUncaughtExceptionHandler((_, failure) -> {
+                    failure.printStackTrace();
+                    System.exit(1);
+                });
         var requests = new BufferedReader(new InputStreamReader(System.in, UTF_8));
         System.setIn(InputStream.nullInputStream());
         var output = System.out;
@@ -43,11 +49,8 @@ final class WorkerMain {
                 report.write();
                 output.println("\n" + FINISHED);
             }
-        } catch (RuntimeException | LinkageError e) {
-            e.printStackTrace();
-            System.exit(1);
         }
-        System.exit(0); // JavaFX's thread would keep the JVM alive
+        System.exit(0);
     }
 
     /// Returns a filter for names such as `joins+leaves*`; an empty pattern matches all methods.

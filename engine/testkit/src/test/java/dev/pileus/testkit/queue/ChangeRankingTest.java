@@ -55,6 +55,7 @@ class ChangeRankingTest {
                 """
                 cd "$0" && git init -q
                 commit() { git add . && git -c user.name=Test -c user.email=test@example.org commit -qm "$1"; }
+                touch Imported.java && commit import
                 touch Old.java Edited.java Gone.java && commit first
                 rm Gone.java && touch README.md && commit second
                 echo edited >Edited.java && touch new.sh

@@ -14,6 +14,10 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.ExtensionContext.StoreScope;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the sample classes below in real JVMs.
@@ -54,6 +58,14 @@ class QueueIT {
         }
         assertThat(printed.toString(UTF_8))
                 .contains("The JVM ended with status 0", "no fixture", "wrong sum");
+    }
+
+    @Test
+    void reportsASharedResourceThatCannotBeClosed() throws Exception {
+        run(job("$Leaking", Job.REQUIRED));
+
+        assertThat(outcomes("$Leaking")).containsExactly("passed passes()");
+        assertThat(root.resolve("sample.tsv")).content().startsWith("failed");
     }
 
     private QueueOutput run(Job... jobs) throws Exception {
@@ -108,6 +120,21 @@ class QueueIT {
         @BeforeAll
         static void prepare() {
             assertThat(Path.of("absent")).as("no fixture").exists();
+        }
+    }
+
+    static class Leaking {
+        @RegisterExtension
+        static final BeforeAllCallback SHARED =
+                context -> {
+                    AutoCloseable cluster = () -> assertThat(Path.of("absent")).exists();
+                    context.getStore(StoreScope.LAUNCHER_SESSION, Namespace.GLOBAL)
+                            .put("cluster", cluster);
+                };
+
+        @Test
+        void passes() {
+            assertThat(Path.of("")).exists();
         }
     }
 
