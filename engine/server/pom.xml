@@ -76,7 +76,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
-          <!-- tests start hundreds of members -->
+          <!-- tests start hundreds of members; if this fails, they only start more slowly -->
           <execution>
             <id>train</id>
             <phase>pre-integration-test</phase>
@@ -86,7 +86,7 @@
             <configuration>
               <skip>${skip.training}</skip>
               <target>
-                <exec executable="${maven.multiModuleProjectDirectory}/pileus" osfamily="unix" failonerror="true">
+                <exec executable="${maven.multiModuleProjectDirectory}/pileus" osfamily="unix">
                   <env key="PILEUS_BUILD" value="target"/>
                   <arg value="train"/>
                 </exec>
