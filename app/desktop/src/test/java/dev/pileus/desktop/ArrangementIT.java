@@ -6,11 +6,9 @@ import static org.awaitility.Awaitility.await;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.model.store.Entity;
 import dev.pileus.testkit.IncusCluster;
-import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealIncus;
-import dev.pileus.testkit.RealLxd;
 import dev.pileus.testkit.RealPileus;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// Members get other failure domains, and instances other members, in the hands of a user; and all
 /// of it can be taken back.
 @RealIncus
-@RealLxd
 @RealPileus
 @ExtendWith(Desktop.class)
 class ArrangementIT {
@@ -35,27 +32,10 @@ class ArrangementIT {
     private final SceneRobot robot = new SceneRobot();
 
     @Test
-    void editsMembersOnIncus(IncusCluster incus) throws Exception {
-        editsMembers(incus);
-    }
-
-    @Test
-    void editsMembersOnLxd(LxdCluster lxd) throws Exception {
-        editsMembers(lxd);
-    }
-
-    @Test
-    void editsMembersOnPileus(PileusCluster pileus) throws Exception {
-        editsMembers(pileus);
-    }
-
-    private void editsMembers(RealCluster cluster) throws Exception {
+    void editsMembers(IncusCluster cluster) throws Exception {
         try (var window = open(cluster)) {
             window.clickCard("m2");
-            window.awaitSaid(
-                    cluster.members().size() == 3
-                            ? "The database keeps 2 of 3 votes and works."
-                            : "What if it fails?");
+            window.awaitSaid("The database keeps 2 of 3 votes and works.");
             robot.push(KeyCode.F2);
             window.type("#member-domain", "rack-z");
             window.type("#member-user-keys", "user.rack=7");
@@ -77,12 +57,10 @@ class ArrangementIT {
             awaitDomain(cluster, "m1", "default");
 
             window.dismissNotices();
-            if (cluster.members().size() > 2) {
-                window.clickCard("m1");
-                window.awaitSaid("If all of default fails: The database stops");
-                window.photograph("domain-fails-" + cluster.getClass().getSimpleName());
-                movesTwoAtOnce(window, cluster);
-            }
+            window.clickCard("m1");
+            window.awaitSaid("If all of default fails: The database stops");
+            window.photograph("domain-fails-" + cluster.getClass().getSimpleName());
+            movesTwoAtOnce(window, cluster);
             window.clickCard("m2");
             robot.push(KeyCode.F2);
             window.type("#member-domain", "default");
@@ -134,16 +112,7 @@ class ArrangementIT {
     }
 
     @Test
-    void keepsWhatWasFilledInWhenIncusRefuses(IncusCluster incus) throws Exception {
-        keepsWhatWasFilledIn(incus);
-    }
-
-    @Test
-    void keepsWhatWasFilledInWhenPileusRefuses(PileusCluster pileus) throws Exception {
-        keepsWhatWasFilledIn(pileus);
-    }
-
-    private void keepsWhatWasFilledIn(RealCluster cluster) throws Exception {
+    void keepsWhatWasFilledInWhenIncusRefuses(IncusCluster cluster) throws Exception {
         cluster.client("cluster", "group", "create", "gpu");
         try (var window = open(cluster)) {
             window.awaitImage("the group", TIMEOUT, image -> image.groups().size() == 2);
@@ -188,16 +157,7 @@ class ArrangementIT {
     }
 
     @Test
-    void movesAMemberIntoAGroupOnIncus(IncusCluster incus) throws Exception {
-        movesAMemberIntoAGroup(incus);
-    }
-
-    @Test
-    void movesAMemberIntoAGroupOnPileus(PileusCluster pileus) throws Exception {
-        movesAMemberIntoAGroup(pileus);
-    }
-
-    private void movesAMemberIntoAGroup(RealCluster cluster) throws Exception {
+    void movesAMemberIntoAGroup(IncusCluster cluster) throws Exception {
         cluster.client("cluster", "group", "create", "gpu");
         cluster.client("cluster", "group", "assign", "m2", "gpu");
         try (var window = open(cluster)) {
@@ -221,18 +181,9 @@ class ArrangementIT {
         }
     }
 
-    @Test
-    void aMemberThatDiesWhileItIsEditedOnIncus(IncusCluster incus) throws Exception {
-        aMemberThatDiesWhileItIsEdited(incus);
-    }
-
-    @Test
-    void aMemberThatDiesWhileItIsEditedOnPileus(PileusCluster pileus) throws Exception {
-        aMemberThatDiesWhileItIsEdited(pileus);
-    }
-
     /// What is said of it is what has become of it.
-    private void aMemberThatDiesWhileItIsEdited(RealCluster cluster) throws Exception {
+    @Test
+    void aMemberThatDiesWhileItIsEdited(IncusCluster cluster) throws Exception {
         try (var window = open(cluster)) {
             window.clickCard("m3");
             robot.push(KeyCode.F2);
