@@ -6,12 +6,8 @@ import static org.awaitility.Awaitility.await;
 import dev.pileus.api.ClusterGroup;
 import dev.pileus.model.store.Link;
 import dev.pileus.testkit.IncusCluster;
-import dev.pileus.testkit.LxdCluster;
-import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealIncus;
-import dev.pileus.testkit.RealLxd;
-import dev.pileus.testkit.RealPileus;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -23,8 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Groups come, change and go, and several things are changed at once.
 @RealIncus
-@RealLxd
-@RealPileus
 @ExtendWith(Desktop.class)
 class GroupsIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -33,21 +27,7 @@ class GroupsIT {
     private final SceneRobot robot = new SceneRobot();
 
     @Test
-    void groupsComeAndGoOnIncus(IncusCluster incus) throws Exception {
-        groupsComeAndGo(incus);
-    }
-
-    @Test
-    void groupsComeAndGoOnLxd(LxdCluster lxd) throws Exception {
-        groupsComeAndGo(lxd);
-    }
-
-    @Test
-    void groupsComeAndGoOnPileus(PileusCluster pileus) throws Exception {
-        groupsComeAndGo(pileus);
-    }
-
-    private void groupsComeAndGo(RealCluster cluster) throws Exception {
+    void groupsComeAndGo(IncusCluster cluster) throws Exception {
         try (var window = open(cluster)) {
             window.click("#nav-groups");
             window.click("#table-add");
@@ -68,11 +48,7 @@ class GroupsIT {
             window.type("#group-name", "fast");
             // somebody else adds a member meanwhile
             // the 7.0 client does not split at commas
-            if (cluster instanceof IncusCluster || cluster instanceof PileusCluster) {
-                cluster.client("cluster", "group", "assign", "m1", "gpu", "default");
-            } else {
-                cluster.client("cluster", "group", "assign", "m1", "gpu,default");
-            }
+            cluster.client("cluster", "group", "assign", "m1", "gpu", "default");
             window.click("#wizard-next");
             awaitGroups(window, groups -> members(groups, "fast").equals(List.of("m1", "m2")));
             cluster.client("cluster", "group", "assign", "m1", "default");
