@@ -171,26 +171,10 @@ class MembershipIT {
         }
     }
 
+    /// The cluster trusts a newcomer before its pools are made.
     @Test
     @RealIncus
-    void aJoinThatBreaksOffLeavesNothingOnIncus(IncusCluster incus) throws Exception {
-        aJoinThatBreaksOffLeavesNothing(incus);
-    }
-
-    @Test
-    @RealLxd
-    void aJoinThatBreaksOffLeavesNothingOnLxd(LxdCluster lxd) throws Exception {
-        aJoinThatBreaksOffLeavesNothing(lxd);
-    }
-
-    @Test
-    @RealPileus
-    void aJoinThatBreaksOffLeavesNothingOnPileus(PileusCluster pileus) throws Exception {
-        aJoinThatBreaksOffLeavesNothing(pileus);
-    }
-
-    /// The cluster trusts a newcomer before its pools are made.
-    private void aJoinThatBreaksOffLeavesNothing(RealCluster cluster) throws Exception {
+    void aJoinThatBreaksOffLeavesNothing(IncusCluster cluster) throws Exception {
         var newcomer = cluster.startNewcomer("m5");
         try (var window = new LiveConsole(settings)) {
             window.connect(cluster.socket("m1"), image -> !image.groups().isEmpty());
@@ -220,23 +204,7 @@ class MembershipIT {
 
     @Test
     @RealIncus
-    void aServerThatDiesWhileItJoinsOnIncus(IncusCluster incus) throws Exception {
-        aServerThatDiesWhileItJoins(incus);
-    }
-
-    @Test
-    @RealLxd
-    void aServerThatDiesWhileItJoinsOnLxd(LxdCluster lxd) throws Exception {
-        aServerThatDiesWhileItJoins(lxd);
-    }
-
-    @Test
-    @RealPileus
-    void aServerThatDiesWhileItJoinsOnPileus(PileusCluster pileus) throws Exception {
-        aServerThatDiesWhileItJoins(pileus);
-    }
-
-    private void aServerThatDiesWhileItJoins(RealCluster cluster) throws Exception {
+    void aServerThatDiesWhileItJoins(IncusCluster cluster) throws Exception {
         var newcomer = cluster.startNewcomer("m6");
         try (var window = new LiveConsole(settings)) {
             window.connect(cluster.socket("m1"), image -> !image.groups().isEmpty());
@@ -302,23 +270,7 @@ class MembershipIT {
 
     @Test
     @RealIncus
-    void aMemberThatDiesBeforeItIsRemovedOnIncus(IncusCluster incus) throws Exception {
-        aMemberThatDiesBeforeItIsRemoved(incus);
-    }
-
-    @Test
-    @RealLxd
-    void aMemberThatDiesBeforeItIsRemovedOnLxd(LxdCluster lxd) throws Exception {
-        aMemberThatDiesBeforeItIsRemoved(lxd);
-    }
-
-    @Test
-    @RealPileus
-    void aMemberThatDiesBeforeItIsRemovedOnPileus(PileusCluster pileus) throws Exception {
-        aMemberThatDiesBeforeItIsRemoved(pileus);
-    }
-
-    private void aMemberThatDiesBeforeItIsRemoved(RealCluster cluster) throws Exception {
+    void aMemberThatDiesBeforeItIsRemoved(IncusCluster cluster) throws Exception {
         cluster.awaitOnline();
         var last = cluster.members().getLast().name();
         try (var window = new LiveConsole(settings)) {

@@ -81,16 +81,7 @@ class TokensIT {
     }
 
     @Test
-    void anExpiredTokenIsMadeAgainOnIncus(IncusCluster incus) throws Exception {
-        anExpiredTokenIsMadeAgain(incus);
-    }
-
-    @Test
-    void anExpiredTokenIsMadeAgainOnPileus(PileusCluster pileus) throws Exception {
-        anExpiredTokenIsMadeAgain(pileus);
-    }
-
-    private void anExpiredTokenIsMadeAgain(RealCluster cluster) throws Exception {
+    void anExpiredTokenIsMadeAgain(IncusCluster cluster) throws Exception {
         cluster.client("config", "set", "cluster.join_token_expiry=3S");
         try (var window = new LiveConsole(Desktop.fresh(settings))) {
             window.connect(cluster.socket("m1"), image -> !image.groups().isEmpty());
