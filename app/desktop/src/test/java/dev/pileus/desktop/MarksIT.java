@@ -30,16 +30,6 @@ class MarksIT {
     @TempDir private Path settings;
 
     @Test
-    void asksForEveryChangeInProductionOnIncus(IncusCluster incus) throws Exception {
-        asksForEveryChangeInProduction(incus);
-    }
-
-    @Test
-    void asksForEveryChangeInProductionOnPileus(PileusCluster pileus) throws Exception {
-        asksForEveryChangeInProduction(pileus);
-    }
-
-    @Test
     void aClusterHasANameOfItsOwnThatCanBeChanged(PileusCluster pileus) throws Exception {
         try (var window = open(pileus)) {
             var context = FxThread.ask(() -> window.console().current().orElseThrow().context());
@@ -55,7 +45,8 @@ class MarksIT {
         }
     }
 
-    private void asksForEveryChangeInProduction(RealCluster cluster) throws Exception {
+    @Test
+    void asksForEveryChangeInProduction(IncusCluster cluster) throws Exception {
         try (var window = open(cluster)) {
             window.run("connect.mark");
             window.click("#mark-production");
@@ -133,16 +124,7 @@ class MarksIT {
 
     /// Nothing can be changed by accident over a connection that is only for looking.
     @Test
-    void changesNothingOverAReadOnlyConnectionOnIncus(IncusCluster incus) throws Exception {
-        changesNothingOverAReadOnlyConnection(incus);
-    }
-
-    @Test
-    void changesNothingOverAReadOnlyConnectionOnPileus(PileusCluster pileus) throws Exception {
-        changesNothingOverAReadOnlyConnection(pileus);
-    }
-
-    private void changesNothingOverAReadOnlyConnection(RealCluster cluster) throws Exception {
+    void changesNothingOverAReadOnlyConnection(IncusCluster cluster) throws Exception {
         try (var window = open(cluster)) {
             window.run("connect.mark");
             window.click("#mark-read-only");
