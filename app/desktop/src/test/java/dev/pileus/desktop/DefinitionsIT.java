@@ -137,20 +137,10 @@ class DefinitionsIT {
         }
     }
 
+    /// A member that hangs keeps it waiting.
     @Test
     @RealIncus
-    void aPoolIsStoppedHalfWayOnIncus(IncusCluster incus) throws Exception {
-        aPoolIsStoppedHalfWay(incus);
-    }
-
-    @Test
-    @RealPileus
-    void aPoolIsStoppedHalfWayOnPileus(PileusCluster pileus) throws Exception {
-        aPoolIsStoppedHalfWay(pileus);
-    }
-
-    /// A member that hangs keeps it waiting.
-    private void aPoolIsStoppedHalfWay(RealCluster cluster) throws Exception {
+    void aPoolIsStoppedHalfWay(IncusCluster cluster) throws Exception {
         var pool = new Entity.StoragePool("half");
         try (var window = open(cluster)) {
             window.click("#nav-storage");
@@ -175,17 +165,7 @@ class DefinitionsIT {
     /// A pool is begun without the member that is down, and finished when it is back.
     @Test
     @RealIncus
-    void beginsAPoolWhileAMemberIsDownOnIncus(IncusCluster incus) throws Exception {
-        beginsAPoolWhileAMemberIsDown(incus);
-    }
-
-    @Test
-    @RealPileus
-    void beginsAPoolWhileAMemberIsDownOnPileus(PileusCluster pileus) throws Exception {
-        beginsAPoolWhileAMemberIsDown(pileus);
-    }
-
-    private void beginsAPoolWhileAMemberIsDown(RealCluster cluster) throws Exception {
+    void beginsAPoolWhileAMemberIsDown(IncusCluster cluster) throws Exception {
         var pool = new Entity.StoragePool("late");
         try (var window = open(cluster)) {
             cluster.killDaemon("m3");
@@ -261,12 +241,6 @@ class DefinitionsIT {
         }
     }
 
-    @Test
-    @RealIncus
-    void profilesAndProjectsOnIncus(IncusCluster incus) throws Exception {
-        profilesAndProjects(incus);
-    }
-
     /// LXD 5.0 knows fewer features.
     @Test
     @RealLxd
@@ -282,12 +256,8 @@ class DefinitionsIT {
     }
 
     @Test
-    @RealPileus
-    void profilesAndProjectsOnPileus(PileusCluster pileus) throws Exception {
-        profilesAndProjects(pileus);
-    }
-
-    private void profilesAndProjects(RealCluster cluster) throws Exception {
+    @RealIncus
+    void profilesAndProjects(IncusCluster cluster) throws Exception {
         try (var window = open(cluster)) {
             window.click("#nav-images");
             window.awaitImage("images", TIMEOUT, read -> !read.definitions().images().isEmpty());

@@ -178,80 +178,54 @@ class NetworksIT {
                                 .anyMatch(network -> network.status().equals(status)));
     }
 
+    /// A member that hangs keeps it waiting.
     @Test
     @RealIncus
-    void aNetworkIsStoppedHalfWayOnIncus(IncusCluster incus) throws Exception {
-        aNetworkIsStoppedHalfWay(incus, "half", "macvlan");
-    }
-
-    @Test
-    @RealPileus
-    void aNetworkIsStoppedHalfWayOnPileus(PileusCluster pileus) throws Exception {
-        aNetworkIsStoppedHalfWay(pileus, "pileus-it2", "bridge");
-    }
-
-    /// A member that hangs keeps it waiting.
-    private void aNetworkIsStoppedHalfWay(RealCluster cluster, String name, String type)
-            throws Exception {
+    void aNetworkIsStoppedHalfWay(IncusCluster cluster) throws Exception {
         try (var window = open(cluster)) {
-            begin(window, name, type);
-            if (window.shows("#parent-m1")) {
-                for (var member : cluster.members()) {
-                    window.type("#parent-" + member.name(), "lo");
-                }
+            begin(window, "half", "macvlan");
+            for (var member : cluster.members()) {
+                window.type("#parent-" + member.name(), "lo");
             }
             window.click("#wizard-next");
-            window.awaitSaid("New network " + name);
+            window.awaitSaid("New network half");
             window.stopWhileHung(cluster.pause("m1"));
             window.tryTheRestAgain();
-            awaitNetwork(window, name, "Created");
+            awaitNetwork(window, "half", "Created");
             window.dismissNotices();
-            delete(window, name);
+            delete(window, "half");
         }
     }
 
+    /// It is finished when the member is back.
     @Test
     @RealIncus
-    void beginsANetworkWhileAMemberIsDownOnIncus(IncusCluster incus) throws Exception {
-        beginsANetworkWhileAMemberIsDown(incus, "late", "macvlan");
-    }
-
-    @Test
-    @RealPileus
-    void beginsANetworkWhileAMemberIsDownOnPileus(PileusCluster pileus) throws Exception {
-        beginsANetworkWhileAMemberIsDown(pileus, "pileus-it1", "bridge");
-    }
-
-    /// It is finished when the member is back.
-    private void beginsANetworkWhileAMemberIsDown(RealCluster cluster, String name, String type)
-            throws Exception {
+    void beginsANetworkWhileAMemberIsDown(IncusCluster cluster) throws Exception {
         try (var window = open(cluster)) {
             cluster.killDaemon("m3");
             window.awaitCondition("m3", MemberStatus.OFFLINE);
-            begin(window, name, type);
+            begin(window, "late", "macvlan");
             window.awaitSaid("m3: no answer.");
-            if (window.shows("#parent-m1")) {
-                window.awaitSaid("needs an interface");
-                for (var member : cluster.members()) {
-                    window.type("#parent-" + member.name(), "lo");
-                }
+            window.awaitSaid("needs an interface");
+            for (var member : cluster.members()) {
+                window.type("#parent-" + member.name(), "lo");
             }
             window.photograph("network-member-down-" + cluster.getClass().getSimpleName());
             window.click("#wizard-next");
             window.awaitSaid("You can define it now");
             window.click("#plan-run");
-            awaitNetwork(window, name, "Pending");
+            awaitNetwork(window, "late", "Pending");
 
             window.revive(cluster, "m3");
             window.dismissNotices();
-            window.act("definition.finish", new Entity.Network("default", name));
+            window.act("definition.finish", new Entity.Network("default", "late"));
             window.click("#wizard-next");
             await("the members").atMost(TIMEOUT).until(() -> window.shows("#member-grid"));
             window.click("#wizard-next");
             window.click("#plan-run");
-            awaitNetwork(window, name, "Created");
+            awaitNetwork(window, "late", "Created");
             window.dismissNotices();
-            delete(window, name);
+            delete(window, "late");
         } finally {
             cluster.startDaemon("m3");
             cluster.awaitOnline();

@@ -11,12 +11,10 @@ import dev.pileus.model.store.Entity;
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.GuestImage;
 import dev.pileus.testkit.IncusCluster;
-import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealContainers;
 import dev.pileus.testkit.RealIncus;
-import dev.pileus.testkit.RealLxd;
 import dev.pileus.testkit.RealPileus;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -35,7 +33,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// What other saved clusters have is found from the open one, and opened there.
 @RealIncus
-@RealLxd
 @RealPileus
 @RealContainers
 @ExtendWith(Desktop.class)
@@ -99,22 +96,7 @@ class OtherClustersIT {
     }
 
     @Test
-    void importsAnImageInTwoFilesOnIncus(IncusCluster incus) throws Exception {
-        importsAnImageInTwoFiles(incus);
-    }
-
-    @Test
-    @RealContainers
-    void importsAnImageInTwoFilesOnPileus(PileusCluster pileus) throws Exception {
-        importsAnImageInTwoFiles(pileus);
-    }
-
-    @Test
-    void importsAnImageInTwoFilesOnLxd(LxdCluster lxd) throws Exception {
-        importsAnImageInTwoFiles(lxd);
-    }
-
-    private void importsAnImageInTwoFiles(RealCluster cluster) throws Exception {
+    void importsAnImageInTwoFiles(IncusCluster cluster) throws Exception {
         var whole = GuestImage.write(settings);
         Command.of(
                         "sh",

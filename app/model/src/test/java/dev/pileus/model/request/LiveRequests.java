@@ -68,7 +68,19 @@ final class LiveRequests implements AutoCloseable, PlannedChange.Progress {
     }
 
     Outcome attempt(PlannedChange plan) {
-        return new PlanRunner(client, () -> ConnectionMark.NONE).run(plan, Consent.to(plan), this);
+        return attempt(plan, this);
+    }
+
+    Outcome attempt(PlannedChange plan, PlannedChange.Progress progress) {
+        return new PlanRunner(client, () -> ConnectionMark.NONE)
+                .run(plan, Consent.to(plan), progress);
+    }
+
+    /// Runs the steps that an earlier attempt has not completed, and expects success.
+    Outcome retry(PlannedChange plan, Outcome earlier) {
+        var outcome = attempt(plan, new Retry(earlier));
+        assertThat(outcome.isDone()).as(said(outcome.remarks())).isTrue();
+        return outcome;
     }
 
     Outcome run(PlannedChange plan) {
@@ -120,5 +132,22 @@ final class LiveRequests implements AutoCloseable, PlannedChange.Progress {
     public void close() {
         live.close();
         client.close();
+    }
+
+    private record Retry(Outcome earlier) implements PlannedChange.Progress {
+        @Override
+        public boolean isDone(Object row) {
+            return PlanSheet.State.DONE.equals(earlier.states().get(row));
+        }
+
+        @Override
+        public void tell(Phrase what, double share) {
+            // not shown
+        }
+
+        @Override
+        public void tell(Object row, PlanSheet.State state) {
+            // not shown
+        }
     }
 }
