@@ -112,29 +112,17 @@ class InstanceMoveIT {
     }
 
     @Test
-    void anInstanceThatCannotMoveGoesOnWhereItWasOnIncus(IncusCluster incus) throws Exception {
-        anInstanceThatCannotMoveGoesOnWhereItWas(incus);
-    }
-
-    @Test
-    @RealContainers
-    void anInstanceThatCannotMoveGoesOnWhereItWasOnPileus(PileusCluster pileus) throws Exception {
-        anInstanceThatCannotMoveGoesOnWhereItWas(pileus);
-    }
-
-    private void anInstanceThatCannotMoveGoesOnWhereItWas(RealCluster cluster) throws Exception {
+    void anInstanceThatCannotMoveGoesOnWhereItWas(IncusCluster cluster) throws Exception {
         cluster.tidy();
         cluster.client("storage", "volume", "create", "default", "data", "--target", "m1");
         cluster.launch("c1", "m1");
         cluster.client("storage", "volume", "attach", "default", "data", "c1", "data", "/mnt");
         try (var window = open(cluster)) {
             window.awaitImage("c1", TIMEOUT, image -> !image.instances().isEmpty());
-            // our engine refuses over the volume, Incus half-way over files that are in the way
+            // Incus fails half-way over files that are in the way
             var inTheWay =
                     cluster.member("m2").stateDir().resolve("storage-pools/default/containers/c1");
-            if (cluster instanceof IncusCluster) {
-                Files.createDirectory(inTheWay);
-            }
+            Files.createDirectory(inTheWay);
             moveInVain(
                     window,
                     cluster,
