@@ -104,6 +104,9 @@ public record RecordedBackupPlan(
                                     .filter(one -> one.tone() == Tone.DANGER)
                                     .forEach(one -> recorder.failed(one.sentences()));
                             recorder.fault().ifPresent(remarks::add);
+                            stored.store()
+                                    .orphans()
+                                    .forEach(text -> remarks.add(new Remark(Tone.CAUTION, text)));
                             return remarks;
                         }
 

@@ -11,7 +11,6 @@ import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.text.Phrase;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,11 +28,9 @@ import org.slf4j.LoggerFactory;
 final class ResticDraft implements BackupDraft {
     private static final Logger LOG = LoggerFactory.getLogger(ResticDraft.class);
 
-    /// The age from which the run of another computer counts as dead.
-    private static final Duration ABANDONED = Duration.ofDays(2);
-
     private final ResticStore store;
-    private final Instant started;
+    private final DraftJournal journal;
+    private final String cluster;
     private final String run = UUID.randomUUID().toString();
     private final Map<String, String> tags = new HashMap<>();
     private final Map<String, byte[]> small = new ConcurrentHashMap<>();
@@ -48,36 +45,26 @@ final class ResticDraft implements BackupDraft {
     private volatile boolean leftLock;
     private boolean publishing;
 
-    ResticDraft(ResticStore store, Instant now, BackupManifest.Source cluster) throws IOException {
+    ResticDraft(ResticStore store, Instant now, BackupManifest.Source source) throws IOException {
         this.store = store;
-        started = now;
-        var fingerprint = cluster.certificate().replaceAll("\\W", "");
+        journal = store.notes().drafts();
+        var fingerprint = source.certificate().replaceAll("\\W", "");
+        cluster = fingerprint.substring(0, Math.min(12, fingerprint.length()));
         tags.put("format", Snapshot.FORMAT);
-        tags.put("cluster", fingerprint.substring(0, Math.min(12, fingerprint.length())));
+        tags.put("cluster", cluster);
         tags.put("writer", store.notes().writer());
         tags.put("run", run);
-        // A listing from before the lock could show a run that has since been published.
-        if (!leftovers(store.listing()).isEmpty()) {
-            tidy(leftovers(store.refresh()));
+        // A listing from before the lock could show a copy that has since been forgotten.
+        if (!journal.waste(store.listing(), cluster).isEmpty()) {
+            tidy(journal.waste(store.refresh(), cluster));
         }
         var listing = store.listing();
         tags.put("backup", BackupNames.freeId(now, listing.names()));
         first =
                 listing.names().stream()
                         .flatMap(name -> listing.catalog(name).stream())
-                        .noneMatch(one -> isSame(one, "cluster"));
-    }
-
-    private boolean isSame(Snapshot snapshot, String tag) {
-        return snapshot.tag(tag).equals(tags.get(tag));
-    }
-
-    private List<Snapshot> leftovers(ResticListing listing) {
-        return listing.leftovers(last ->
-                !last.run().equals(run)
-                        && isSame(last, "cluster")
-                        && (isSame(last, "writer")
-                                || last.time().plus(ABANDONED).isBefore(started)));
+                        .noneMatch(catalog -> catalog.isOf(cluster));
+        journal.begin(run, listing.files(cluster));
     }
 
     /// Forgets what it can. A backup must succeed in an append-only or shared repository too.
@@ -231,9 +218,10 @@ final class ResticDraft implements BackupDraft {
                 "added",
                 Long.toString(parts.values().stream().mapToLong(Upload.Receipt::added).sum()));
         small.putAll(description);
+        journal.end(run::equals);
         publishing = true;
         store.add(new ResticCatalog(Map.copyOf(small), confirmed), own);
-        unused.addAll(leftovers(listing));
+        unused.addAll(journal.waste(store.listing(), cluster));
         tidy(unused);
         return StoredBackup.read(store, store.listing().nameOf(run).orElse(name));
     }
@@ -248,8 +236,10 @@ final class ResticDraft implements BackupDraft {
                 store.notes().setPruneDue(true);
             }
             if (written && !publishing) {
-                tidy(store.refresh().run(run));
+                tidy(journal.waste(store.refresh(), cluster));
             }
+            var listing = store.listing();
+            journal.end(draft -> listing.isWhole() && listing.run(draft).isEmpty());
         } catch (IOException | StoreException e) {
             LOG.warn("Leaving a draft in {}: {}", store.location(), e.getMessage());
         } finally {

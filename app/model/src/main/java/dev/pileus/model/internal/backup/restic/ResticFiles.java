@@ -5,6 +5,7 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.backup.store.BackupAttachment;
 import dev.pileus.model.internal.backup.store.BackupFiles;
 import dev.pileus.model.internal.backup.store.BackupManifest;
+import dev.pileus.model.internal.backup.store.BackupNames;
 import dev.pileus.model.internal.backup.store.BackupVerifier;
 import dev.pileus.model.text.Phrase;
 import java.io.ByteArrayInputStream;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 
@@ -85,6 +87,26 @@ record ResticFiles(ResticStore store, String name) implements BackupFiles {
         } catch (IOException e) {
             return Optional.of(BackupVerifier.unreadable(location() + "/" + Snapshot.CATALOG, e));
         }
+    }
+
+    @Override
+    public Optional<Phrase> orphans() {
+        var listing = store.listing();
+        var snapshots = new LinkedHashSet<>(listing.uncatalogued(name));
+        if (snapshots.isEmpty()) {
+            return Optional.empty();
+        }
+        var first = snapshots.getFirst();
+        store.notes().drafts().waste(listing, first.tag("cluster")).forEach(snapshots::remove);
+        var files = snapshots.stream().map(Snapshot::file).distinct().toList();
+        return files.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        Phrase.of(
+                                "restic.orphans",
+                                BackupNames.idOf(name),
+                                Phrase.firstOf(files, 3, ", "),
+                                first.run()));
     }
 
     @Override

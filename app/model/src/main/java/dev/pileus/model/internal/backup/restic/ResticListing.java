@@ -10,8 +10,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -118,13 +118,35 @@ final class ResticListing {
                 .toList();
     }
 
-    /// Returns the snapshots of runs without a catalog, if a run's last one passes a test. Returns
-    /// none if a snapshot is unreadable, which could be that catalog.
-    List<Snapshot> leftovers(Predicate<Snapshot> abandoned) {
-        return backups.values().stream()
-                .filter(last -> whole && !last.isCatalog() && last.isKnownFormat())
-                .filter(abandoned)
-                .flatMap(last -> run(last.run()).stream())
+    /// Returns the snapshots of the run that is listed under a name; none if it has a catalog.
+    List<Snapshot> uncatalogued(String name) {
+        var last = backups.get(name);
+        return last == null || last.isCatalog() ? List.of() : run(last.run());
+    }
+
+    /// Returns the snapshots of a cluster's runs that have no catalog.
+    List<Snapshot> withoutCatalog(String cluster) {
+        return names().stream()
+                .flatMap(name -> uncatalogued(name).stream())
+                .filter(snapshot -> snapshot.isOf(cluster))
                 .toList();
+    }
+
+    /// Returns the [Snapshot#file] of each of a cluster's snapshots.
+    Set<String> files(String cluster) {
+        return snapshots.stream()
+                .filter(snapshot -> snapshot.isOf(cluster))
+                .map(Snapshot::file)
+                .collect(Collectors.toSet());
+    }
+
+    /// Returns likewise those of its backups that have a catalog and no mark of damage.
+    Set<String> filesOfBackups(String cluster) {
+        return backups.values().stream()
+                .filter(Snapshot::isCatalog)
+                .filter(catalog -> catalog.isOf(cluster) && marks(catalog).isEmpty())
+                .flatMap(catalog -> run(catalog.run()).stream())
+                .map(Snapshot::file)
+                .collect(Collectors.toSet());
     }
 }

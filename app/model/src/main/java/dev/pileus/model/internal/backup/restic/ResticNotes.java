@@ -34,6 +34,10 @@ record ResticNotes(Path workspace) {
         return Files.readString(file).strip();
     }
 
+    DraftJournal drafts() {
+        return new DraftJournal(workspace.resolve("drafts.json"));
+    }
+
     boolean isPruneDue() {
         return Files.exists(workspace.resolve("prune-due"));
     }

@@ -7,13 +7,16 @@ import dev.pileus.model.text.Remark;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /// Deletes and thins backups. Catalogs go first, so that a kill leaves each backup whole or gone,
-/// and a part goes only when no catalog names it any more.
+/// and a part goes only if a deleted catalog has named it and no other does.
 record ResticRemoval(ResticStore store) {
     /// Works as [BackupStore#remove], once there are no readers.
     int remove(List<String> deleted, Map<String, Set<String>> thinned, Consumer<Remark> problems)
@@ -36,6 +39,10 @@ record ResticRemoval(ResticStore store) {
     }
 
     private void delete(List<Snapshot> catalogs) throws IOException {
+        var unused = new LinkedHashSet<Snapshot>();
+        for (var catalog : catalogs) {
+            unused.addAll(belongingTo(catalog));
+        }
         // Includes the duplicates that a killed `restic tag` leaves.
         store.forget(
                 catalogs.stream()
@@ -43,11 +50,18 @@ record ResticRemoval(ResticStore store) {
                                 store.listing().run(one.run()).stream()
                                         .filter(same -> same.original().equals(one.original())))
                         .toList());
-        var unused = new ArrayList<Snapshot>();
-        for (var run : catalogs.stream().map(Snapshot::run).distinct().toList()) {
-            unused.addAll(unused(run));
+        var listing = store.listing();
+        for (var deleted : catalogs) {
+            for (var other : listing.run(deleted.run())) {
+                if (other.isCatalog()) {
+                    unused.removeAll(belongingTo(other));
+                }
+            }
         }
-        store.forget(unused);
+        // A snapshot that restic could not read may be a catalog.
+        if (listing.isWhole()) {
+            store.forget(List.copyOf(unused));
+        }
     }
 
     /// Adds the catalog of what remains, and returns the one that it replaces.
@@ -68,18 +82,17 @@ record ResticRemoval(ResticStore store) {
         return whole;
     }
 
-    private List<Snapshot> unused(String run) throws IOException {
+    /// Returns the parts that a catalog names, and its marks.
+    private Set<Snapshot> belongingTo(Snapshot catalog) throws IOException {
         var listing = store.listing();
-        var unused = new ArrayList<>(listing.run(run));
-        for (var catalog : listing.run(run)) {
-            if (catalog.isCatalog()) {
-                unused.remove(catalog);
-                unused.removeAll(listing.marks(catalog));
-                for (var part : store.catalogs().read(catalog).parts().values()) {
-                    unused.removeIf(one -> one.original().equals(part.snapshot()));
-                }
-            }
-        }
-        return listing.isWhole() ? unused : List.of();
+        var named =
+                store.catalogs().read(catalog).parts().values().stream()
+                        .map(ResticCatalog.Part::snapshot)
+                        .collect(Collectors.toSet());
+        var own = new HashSet<>(listing.marks(catalog));
+        listing.run(catalog.run()).stream()
+                .filter(snapshot -> named.contains(snapshot.original()))
+                .forEach(own::add);
+        return own;
     }
 }

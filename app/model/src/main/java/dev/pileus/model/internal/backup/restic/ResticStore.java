@@ -186,6 +186,14 @@ public final class ResticStore implements BackupStore {
     }
 
     @Override
+    public List<Phrase> orphans() {
+        return listing().names().stream()
+                .flatMap(name -> files(name).orphans().stream())
+                .limit(3)
+                .toList();
+    }
+
+    @Override
     public BackupDraft begin(Instant now, BackupManifest.Source cluster) throws IOException {
         return new ResticDraft(this, now, cluster);
     }

@@ -77,6 +77,10 @@ record Snapshot(String id, String original, Instant time, String file, Map<Strin
         return tag("backup");
     }
 
+    boolean isOf(String cluster) {
+        return tag("cluster").equals(cluster);
+    }
+
     boolean isCatalog() {
         return file.equals(CATALOG);
     }

@@ -12,6 +12,7 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -120,7 +121,9 @@ public final class BackupChoice {
                                                 one.id(),
                                                 one.state().words()));
         var future = misdated.stream().map(one -> Phrase.of("restore.choice.future", one.id()));
-        return new BackupChoice(source, Stream.concat(future, passedOver).toList(), time);
+        var notices = new ArrayList<>(Stream.concat(future, passedOver).toList());
+        notices.addAll(store.orphans());
+        return new BackupChoice(source, notices, time);
     }
 
     /// Finds the one backup that a request names; blocks.
@@ -167,6 +170,7 @@ public final class BackupChoice {
 
     private static boolean hasEnded(StoredBackup backup) {
         return backup.state() != StoredBackup.State.PARTIAL
+                && backup.state() != StoredBackup.State.ORPHANED
                 && backup.state() != StoredBackup.State.THINNED;
     }
 

@@ -32,6 +32,11 @@ public interface BackupFiles {
         return Optional.empty();
     }
 
+    /// Describes the archives of a backup that has no manifest and is not known to be a draft.
+    default Optional<Phrase> orphans() {
+        return Optional.empty();
+    }
+
     /// Returns whether the backup carries the mark by which lists, retention and Health know of a
     /// failed verification without reading the archives.
     boolean isMarked();

@@ -65,6 +65,11 @@ public interface BackupStore {
     /// Returns likewise whether that backup has a file, of that size as far as this can be told.
     boolean holds(String name, String file, long bytes);
 
+    /// Describes the newest few backups of the last listing that are [StoredBackup.State#ORPHANED].
+    default List<Phrase> orphans() {
+        return List.of();
+    }
+
     /// Removes the drafts of killed runs, and begins one under the first free ID from `now`. The
     /// caller holds the [#lock].
     BackupDraft begin(Instant now, BackupManifest.Source cluster) throws IOException;

@@ -63,7 +63,7 @@ public record BackupSummary(
     public Tone tone() {
         return switch (state) {
             case COMPLETE -> Tone.OK;
-            case INCOMPLETE -> Tone.CAUTION;
+            case INCOMPLETE, ORPHANED -> Tone.CAUTION;
             case DAMAGED -> Tone.DANGER;
             case THINNED, PARTIAL, NEWER -> Tone.NEUTRAL;
         };

@@ -25,7 +25,8 @@ public final class BackupVerifier {
     ///
     /// @param progress receives the bytes read so far, and may throw to cancel
     public static List<Phrase> verify(StoredBackup backup, LongConsumer progress) {
-        if (backup.state() == StoredBackup.State.PARTIAL) {
+        if (backup.state() == StoredBackup.State.PARTIAL
+                || backup.state() == StoredBackup.State.ORPHANED) {
             return backup.problems();
         }
         try (var _ = backup.hold()) {

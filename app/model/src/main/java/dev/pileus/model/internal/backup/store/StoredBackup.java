@@ -22,7 +22,7 @@ import tools.jackson.core.JacksonException;
 /// @param id the start in UTC, such as `20261229T020000Z`
 /// @param name unique in the store; see [BackupNames]
 /// @param manifest empty if it is missing, damaged or of a newer format
-/// @param problems why the state is `PARTIAL`, `DAMAGED` or `NEWER`
+/// @param problems why the state is `PARTIAL`, `ORPHANED`, `DAMAGED` or `NEWER`
 /// @param resaved the text files that are unchanged but for line ends or a byte order mark
 public record StoredBackup(
         String id,
@@ -56,6 +56,9 @@ public record StoredBackup(
         THINNED,
         /// Is being written, or its run was killed.
         PARTIAL,
+        /// Has archives, which may be whole, but nothing that lists them or shows them to be a
+        /// draft.
+        ORPHANED,
         DAMAGED,
         /// Was written in a later format.
         NEWER;
@@ -85,10 +88,12 @@ public record StoredBackup(
                 (state, problem) ->
                         new StoredBackup(
                                 id, store, name, state, Optional.empty(), List.of(problem));
-        if (name.equals(id + BackupNames.PARTIAL)) {
-            return unusable.apply(State.PARTIAL, Phrase.of("backup.partial"));
-        }
         var files = store.files(name);
+        if (name.equals(id + BackupNames.PARTIAL)) {
+            return files.orphans()
+                    .map(archives -> unusable.apply(State.ORPHANED, archives))
+                    .orElseGet(() -> unusable.apply(State.PARTIAL, Phrase.of("backup.partial")));
+        }
         try {
             var tree = Json.mapper().readTree(files.readAll(BackupManifest.FILE));
             int version = tree.path("version").asInt(0);

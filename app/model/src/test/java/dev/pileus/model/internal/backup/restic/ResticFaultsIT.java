@@ -270,7 +270,7 @@ class ResticFaultsIT {
     }
 
     @Test
-    void leavesTheDraftsOfOtherClustersAndTheYoungOnesOfOtherComputers() throws IOException {
+    void leavesTheDraftsOfOtherClustersAndComputers() throws IOException {
         var other =
                 ResticStore.of(
                         repository.location(), directory.resolve("other"), repository.variables());
@@ -286,8 +286,7 @@ class ResticFaultsIT {
 
         write(store(), now.plus(Duration.ofDays(3)));
         assertThat(files())
-                .contains("/instances--default--test.tar")
-                .doesNotContain("/instances--default--elsewhere.tar");
+                .contains("/instances--default--test.tar", "/instances--default--elsewhere.tar");
     }
 
     @Test
