@@ -9,6 +9,7 @@ import dev.pileus.testkit.Command;
 import dev.pileus.testkit.RealRestic;
 import dev.pileus.testkit.ResticRepository;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -52,6 +53,52 @@ class ResticStoreTest {
             assertThat(store.sweep()).isEmpty();
         }
         assertThat(store.list()).containsExactly(second);
+    }
+
+    @Test
+    void theStepsOfTheGuideWorkInARepositoryAndInItsCopy() throws IOException {
+        var repository = new ResticRepository(directory);
+        var store = ResticStore.of(repository.location(), directory, repository.variables());
+        var backup = ResticSamples.write(store, ResticSamples.NOW);
+        try (var cut =
+                store.begin(ResticSamples.NOW, ResticSamples.PROD)
+                        .create(ResticSamples.file("web"))) {
+            cut.write(ResticSamples.content(), 0, 1000);
+            cut.commit();
+        }
+        var copy = new ResticRepository(directory.resolve("copy"));
+        copy.restic(
+                        "copy",
+                        "--no-cache",
+                        "--from-repo=" + repository.folder(),
+                        "--from-password-file=" + directory.resolve("password"))
+                .output();
+        var steps =
+                Files.readString(Path.of("../docs/guide/en/backup-restic.md"))
+                        .replaceFirst("(?s).*(export RESTIC_REPOSITORY=.*)incus import.*", "$1");
+
+        for (var source : List.of(repository, copy)) {
+            var catalog =
+                    ResticStore.of(source.location(), directory, source.variables())
+                            .refresh()
+                            .catalog(backup.name())
+                            .orElseThrow();
+            var typed =
+                    steps.replace(" ID ", " " + catalog.id() + " ")
+                            .replace("=RUN", "=" + catalog.run())
+                            .replace("/mnt/nas/restic", source.folder().toString());
+            var sum = backup.items().getFirst().sha256();
+            assertThat(
+                            Command.of(
+                                            "sh",
+                                            "-ec",
+                                            "cd \"$1\"\n" + typed,
+                                            "-",
+                                            directory.toString())
+                                    .in(source.variables())
+                                    .output())
+                    .contains(sum + "  web.tar", sum + "  instances/default/web.tar");
+        }
     }
 
     @Test
