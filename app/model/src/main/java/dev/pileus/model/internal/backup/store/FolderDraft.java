@@ -94,7 +94,8 @@ record FolderDraft(BackupFolder folder, String id, Path directory) implements Ba
         }
     }
 
-    private static void remove(Path draft) throws IOException {
+    /// Deletes the files that a backup writes, and leaves others.
+    static void remove(Path draft) throws IOException {
         removeIf(draft, OWN_FILE.asMatchPredicate());
     }
 

@@ -2,11 +2,9 @@ package dev.pileus.model.internal.backup.store;
 
 import dev.pileus.base.internal.DurableFiles;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.Set;
 
 /// A backup that holds some archives of another, while it is being written in `ID.thinning`. The
@@ -72,13 +70,7 @@ public record ThinnedDraft(StoredBackup original, Path source, Path directory) {
     static void discardAll(BackupFolder folder) throws IOException {
         for (var entry : BackupFolder.entries(folder.path())) {
             if (String.valueOf(entry.getFileName()).matches("\\d{8}T\\d{6}Z\\" + SUFFIX)) {
-                try (var paths = Files.walk(entry)) {
-                    for (var path : paths.sorted(Comparator.reverseOrder()).toList()) {
-                        Files.delete(path);
-                    }
-                } catch (UncheckedIOException e) {
-                    throw e.getCause();
-                }
+                FolderDraft.remove(entry);
             }
         }
     }

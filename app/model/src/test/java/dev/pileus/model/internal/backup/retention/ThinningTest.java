@@ -104,6 +104,21 @@ class ThinningTest {
     }
 
     @Test
+    void leavesForeignFilesInTheDraftOfAKilledThinning() throws IOException {
+        var backup = write(folder, 1, "web", "db");
+        var draft =
+                ThinnedDraft.write(
+                        new BackupFolder(folder),
+                        backup.name(),
+                        Set.of(ArchiveFixture.item("db").file()));
+        var notes = Files.writeString(draft.directory().resolve("notes.txt"), "mine");
+
+        prune();
+
+        assertThat(BackupFolder.entries(draft.directory())).containsExactly(notes);
+    }
+
+    @Test
     void thinsNothingWhileTheFolderIsRead() throws IOException {
         write(folder, 1, "web");
 
