@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.internal.backup.job.SystemJob;
 import dev.pileus.model.internal.backup.location.BackupStores;
-import dev.pileus.model.internal.backup.proof.ProofResult;
-import dev.pileus.model.internal.backup.proof.ProofResults;
+import dev.pileus.model.internal.backup.worth.ProofResult;
+import dev.pileus.model.internal.backup.worth.ProofResults;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.RealCluster;

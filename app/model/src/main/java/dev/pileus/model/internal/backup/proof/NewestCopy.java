@@ -1,8 +1,10 @@
 package dev.pileus.model.internal.backup.proof;
 
-import dev.pileus.model.internal.backup.proof.ProofResult.Tested;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.internal.backup.worth.ProofResult;
+import dev.pileus.model.internal.backup.worth.ProofResult.Tested;
+import dev.pileus.model.internal.backup.worth.ProofResults;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.Comparator;

@@ -8,15 +8,20 @@ import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
-import dev.pileus.model.internal.backup.proof.ProofResult.Tested;
-import dev.pileus.model.internal.backup.proof.ProofResult.Verdict;
+import dev.pileus.model.internal.backup.store.BackupNames;
+import dev.pileus.model.internal.backup.store.StoreException;
 import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.internal.backup.worth.ProofResult;
+import dev.pileus.model.internal.backup.worth.ProofResult.Tested;
+import dev.pileus.model.internal.backup.worth.ProofResult.Verdict;
+import dev.pileus.model.internal.backup.worth.ProofResults;
 import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,7 +29,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.DoubleConsumer;
+import java.util.function.Predicate;
 
 /// Runs the trials of a plan in turn, stores each verdict, and cleans up. Used for one run.
 final class ProofRun {
@@ -64,6 +71,9 @@ final class ProofRun {
                 project.create(server);
                 runAll(trials, limit, results);
             } finally {
+                if (!verdicts.isEmpty()) {
+                    results.publish(backup).ifPresent(remarks::add);
+                }
                 removeOwnProjects();
             }
         } catch (ClientException | FailedException e) {
@@ -91,6 +101,7 @@ final class ProofRun {
     }
 
     private void runAll(List<InstanceTrial> trials, Duration limit, ProofResults results) {
+        var isStored = storedBackups();
         for (var trial : trials) {
             var label = trial.item().label();
             int index = verdicts.size();
@@ -122,8 +133,24 @@ final class ProofRun {
                             Tested.of(backup, trial.item()),
                             backup.startedAt(),
                             time.instant(),
-                            verdict));
+                            verdict),
+                    isStored);
             project.clear(server, trial.definition().name());
+        }
+    }
+
+    /// Returns a test of whether the backup that began at a time may still be in the store. Its ID
+    /// can be later, since it is the first free one.
+    private Predicate<Instant> storedBackups() {
+        try {
+            var ids = new TreeSet<>(backup.store().names());
+            return start ->
+                    !ids.subSet(
+                                    BackupNames.ID.format(start),
+                                    BackupNames.ID.format(start.plus(Duration.ofHours(1))))
+                            .isEmpty();
+        } catch (StoreException unknown) {
+            return _ -> true;
         }
     }
 

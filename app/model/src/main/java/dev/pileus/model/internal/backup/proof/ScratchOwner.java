@@ -2,6 +2,7 @@ package dev.pileus.model.internal.backup.proof;
 
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.backup.store.BackupStore;
+import dev.pileus.model.internal.backup.worth.ProofResults;
 import dev.pileus.model.internal.files.WriterLock;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.files.AtomicFile;

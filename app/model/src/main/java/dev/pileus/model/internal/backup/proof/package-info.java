@@ -1,6 +1,5 @@
 /// Tests backups by restoring and starting their instances in a scratch project. `BackupProof` is
-/// the entry point, `Isolation` decides what a restored instance may have, and `ProofResults`
-/// stores the verdicts.
+/// the entry point, and `Isolation` decides what a restored instance may have.
 @NullMarked
 package dev.pileus.model.internal.backup.proof;
 

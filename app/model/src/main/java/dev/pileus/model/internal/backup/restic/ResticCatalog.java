@@ -16,6 +16,9 @@ import java.util.regex.Pattern;
 ///
 /// @param parts by [BackupItem#file] or [BackupAttachment#file]
 record ResticCatalog(Map<String, byte[]> files, Map<String, Part> parts) {
+    /// The only file of a snapshot with the results of tests, which has the same form.
+    static final String TEST_RESULTS = "tests.json";
+
     private static final String PARTS = "snapshots.txt";
     private static final Pattern LINE = Pattern.compile("([0-9a-f]{64}) (\\d{1,18}) (.+)");
     private static final int BLOCK = 512;

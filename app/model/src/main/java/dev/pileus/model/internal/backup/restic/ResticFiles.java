@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -98,7 +99,12 @@ record ResticFiles(ResticStore store, String name) implements BackupFiles {
         }
         var first = snapshots.getFirst();
         store.notes().drafts().waste(listing, first.tag("cluster")).forEach(snapshots::remove);
-        var files = snapshots.stream().map(Snapshot::file).distinct().toList();
+        var files =
+                snapshots.stream()
+                        .filter(snapshot -> !snapshot.isTestResults())
+                        .map(Snapshot::file)
+                        .distinct()
+                        .toList();
         return files.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
@@ -107,6 +113,18 @@ record ResticFiles(ResticStore store, String name) implements BackupFiles {
                                 BackupNames.idOf(name),
                                 Phrase.firstOf(files, 3, ", "),
                                 first.run()));
+    }
+
+    @Override
+    public void addTestResults(byte[] content) throws IOException {
+        var catalog = store.refresh().catalog(name);
+        if (catalog.isPresent()) {
+            var tags = new HashMap<>(catalog.get().tags());
+            tags.put("writer", store.notes().writer());
+            tags.remove("added");
+            var results = new ResticCatalog(Map.of(ResticCatalog.TEST_RESULTS, content), Map.of());
+            store.add(Snapshot.TESTS, results.tarball(), tags);
+        }
     }
 
     @Override

@@ -44,7 +44,8 @@ final class ResticListing {
                 .filter(one -> one.isCatalog() && seen.add(one.original()))
                 .forEach(one -> add(one.backup(), one));
         for (var run : runs.values()) {
-            if (run.stream().noneMatch(Snapshot::isCatalog)) {
+            if (run.stream().noneMatch(Snapshot::isCatalog)
+                    && !run.stream().allMatch(Snapshot::isTestResults)) {
                 add(BackupNames.idOf(run.getLast().backup()) + BackupNames.PARTIAL, run.getLast());
             }
         }
@@ -108,6 +109,17 @@ final class ResticListing {
             throw new StoreException(unread);
         }
         return found;
+    }
+
+    /// Returns, for each backup with a catalog, the newest results of tests from each computer.
+    List<Snapshot> testResults() {
+        var newest = new LinkedHashMap<List<String>, Snapshot>();
+        for (var snapshot : snapshots) {
+            if (snapshot.isTestResults() && nameOf(snapshot.run()).isPresent()) {
+                newest.put(List.of(snapshot.run(), snapshot.tag("writer")), snapshot);
+            }
+        }
+        return List.copyOf(newest.values());
     }
 
     /// Returns the marks of damage of a catalog's backup.

@@ -82,7 +82,7 @@ record ResticRemoval(ResticStore store) {
         return whole;
     }
 
-    /// Returns the parts that a catalog names, and its marks.
+    /// Returns the parts that a catalog names, its marks, and the results of its tests.
     private Set<Snapshot> belongingTo(Snapshot catalog) throws IOException {
         var listing = store.listing();
         var named =
@@ -91,7 +91,7 @@ record ResticRemoval(ResticStore store) {
                         .collect(Collectors.toSet());
         var own = new HashSet<>(listing.marks(catalog));
         listing.run(catalog.run()).stream()
-                .filter(snapshot -> named.contains(snapshot.original()))
+                .filter(snapshot -> named.contains(snapshot.original()) || snapshot.isTestResults())
                 .forEach(own::add);
         return own;
     }

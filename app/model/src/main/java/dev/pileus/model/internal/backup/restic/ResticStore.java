@@ -6,6 +6,7 @@ import dev.pileus.model.internal.backup.store.BackupDraft;
 import dev.pileus.model.internal.backup.store.BackupFiles;
 import dev.pileus.model.internal.backup.store.BackupManifest;
 import dev.pileus.model.internal.backup.store.BackupStore;
+import dev.pileus.model.internal.backup.store.BackupVerifier;
 import dev.pileus.model.internal.backup.store.OwnerFiles;
 import dev.pileus.model.internal.backup.store.ReaderLock;
 import dev.pileus.model.internal.backup.store.SavedSettings;
@@ -28,6 +29,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /// Backups in an ordinary restic repository, which may also hold foreign snapshots.
@@ -191,6 +194,23 @@ public final class ResticStore implements BackupStore {
                 .flatMap(name -> files(name).orphans().stream())
                 .limit(3)
                 .toList();
+    }
+
+    @Override
+    public Map<String, byte[]> testResults() {
+        return listing().testResults().stream()
+                .gather(Gatherers.mapConcurrent(AT_ONCE, this::testResults))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    private Map.Entry<String, byte[]> testResults(Snapshot snapshot) {
+        var place = "%s (snapshot %.8s)".formatted(location(), snapshot.id());
+        try {
+            var files = catalogs.read(snapshot).files();
+            return Map.entry(place, files.getOrDefault(ResticCatalog.TEST_RESULTS, new byte[0]));
+        } catch (IOException e) {
+            throw new StoreException(BackupVerifier.unreadable(place, e));
+        }
     }
 
     @Override

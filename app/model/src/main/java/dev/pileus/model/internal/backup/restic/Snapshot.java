@@ -23,6 +23,7 @@ record Snapshot(String id, String original, Instant time, String file, Map<Strin
     static final String FORMAT = "1";
     static final String CATALOG = "catalog.tar";
     static final String MARK = "DAMAGED";
+    static final String TESTS = "tests.tar";
 
     private static final Pattern OWN_TAG = Pattern.compile(TAG + "-(\\w+)=(.*)");
 
@@ -83,6 +84,10 @@ record Snapshot(String id, String original, Instant time, String file, Map<Strin
 
     boolean isCatalog() {
         return file.equals(CATALOG);
+    }
+
+    boolean isTestResults() {
+        return file.equals(TESTS);
     }
 
     boolean isKnownFormat() {

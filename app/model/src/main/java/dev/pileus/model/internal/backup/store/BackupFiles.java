@@ -37,6 +37,10 @@ public interface BackupFiles {
         return Optional.empty();
     }
 
+    /// Stores results for [BackupStore#testResults]. Does nothing in a store that is its own
+    /// workspace, or if the backup is gone.
+    default void addTestResults(byte[] content) throws IOException {}
+
     /// Returns whether the backup carries the mark by which lists, retention and Health know of a
     /// failed verification without reading the archives.
     boolean isMarked();

@@ -70,6 +70,12 @@ public interface BackupStore {
         return List.of();
     }
 
+    /// Reads the results of tests that are stored with the backups of the last listing, by their
+    /// location.
+    default Map<String, byte[]> testResults() {
+        return Map.of();
+    }
+
     /// Removes the drafts of killed runs, and begins one under the first free ID from `now`. The
     /// caller holds the [#lock].
     BackupDraft begin(Instant now, BackupManifest.Source cluster) throws IOException;

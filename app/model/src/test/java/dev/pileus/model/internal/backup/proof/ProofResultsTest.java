@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.internal.backup.proof.ProofResult.Tested;
-import dev.pileus.model.internal.backup.proof.ProofResult.Verdict;
 import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.internal.backup.worth.ProofResult;
+import dev.pileus.model.internal.backup.worth.ProofResult.Tested;
+import dev.pileus.model.internal.backup.worth.ProofResult.Verdict;
+import dev.pileus.model.internal.backup.worth.ProofResults;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
@@ -42,6 +44,29 @@ class ProofResultsTest {
         assertThat(shown(FIRST))
                 .isEqualTo("2026-11-06: started, check failed · last proven 2026-11-03");
         assertThat(results().read()).hasSize(2);
+    }
+
+    @Test
+    void keepsTheResultOfEachBackupWhileItIsStored() {
+        var instance = Tested.of(FIRST, FIRST.items().getFirst());
+        var passed = new ProofResult(instance, day(3), day(5), Verdict.PASSED);
+        var failed = new ProofResult(instance, day(4), day(6), Verdict.CHECK_FAILED);
+        var older = new ProofResult(instance, day(1), day(7), Verdict.PASSED);
+        List.of(passed, failed, older).forEach(result -> results().add(result, _ -> true));
+        assertThat(results().read()).containsExactly(older, failed, passed);
+
+        var last = new ProofResult(instance, day(8), day(9), Verdict.NOT_RUNNING);
+        results().add(last, day(4)::equals);
+        assertThat(results().read()).containsExactly(last, older, failed);
+    }
+
+    @Test
+    void aTestWithoutACheckDoesNotEraseAPassedCheck() {
+        add(2, Verdict.PASSED);
+        add(3, Verdict.STARTED);
+        add(4, Verdict.STARTED);
+
+        assertThat(results().read()).map(ProofResult::testedAt).containsExactly(day(4), day(2));
     }
 
     @Test
@@ -84,7 +109,7 @@ class ProofResultsTest {
 
     private void add(int day, Verdict verdict) {
         var instance = Tested.of(FIRST, FIRST.items().getFirst());
-        results().add(new ProofResult(instance, FIRST.startedAt(), day(day), verdict));
+        results().add(new ProofResult(instance, FIRST.startedAt(), day(day), verdict), _ -> true);
     }
 
     private String shown(StoredBackup newest) {

@@ -2,9 +2,11 @@ package dev.pileus.model.internal.backup.proof;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.internal.backup.proof.ProofResult.Tested;
-import dev.pileus.model.internal.backup.proof.ProofResult.Verdict;
 import dev.pileus.model.internal.backup.store.BackupFolder;
+import dev.pileus.model.internal.backup.worth.ProofResult;
+import dev.pileus.model.internal.backup.worth.ProofResult.Tested;
+import dev.pileus.model.internal.backup.worth.ProofResult.Verdict;
+import dev.pileus.model.internal.backup.worth.ProofResults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +37,7 @@ class ReleasedProofsTest {
                 new ProofResults(
                         ProofResults.of(folder, nas).shared(),
                         ProofResults.of(folder, UNMOUNTED).local());
-        RESULTS.reversed().forEach(results::add);
+        RESULTS.reversed().forEach(result -> results.add(result, _ -> true));
     }
 
     @Test

@@ -1,4 +1,4 @@
-package dev.pileus.model.internal.backup.proof;
+package dev.pileus.model.internal.backup.worth;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.pileus.model.internal.backup.store.BackupItem;
@@ -18,6 +18,12 @@ public record ProofResult(Tested instance, Instant backupAt, Instant testedAt, V
         Stream.of(instance, backupAt, testedAt, verdict).forEach(Objects::requireNonNull);
     }
 
+    ProofResult notAfter(Instant latest) {
+        return testedAt.isAfter(latest)
+                ? new ProofResult(instance, backupAt, latest, verdict)
+                : this;
+    }
+
     /// Identifies an instance across backups.
     ///
     /// @param cluster the fingerprint of the cluster that was backed up
@@ -28,7 +34,7 @@ public record ProofResult(Tested instance, Instant backupAt, Instant testedAt, V
             Stream.of(cluster, name, origin).forEach(Objects::requireNonNull);
         }
 
-        static Tested of(StoredBackup backup, BackupItem item) {
+        public static Tested of(StoredBackup backup, BackupItem item) {
             var origin = item.identity().origin();
             return new Tested(
                     backup.manifest().orElseThrow().cluster().certificate(),
@@ -51,6 +57,11 @@ public record ProofResult(Tested instance, Instant backupAt, Instant testedAt, V
 
         public boolean isProven() {
             return this == STARTED || this == PASSED;
+        }
+
+        /// Returns whether this proves more than another verdict.
+        boolean isBetterThan(Verdict other) {
+            return isProven() && compareTo(other) > 0;
         }
 
         public Tone tone() {

@@ -1,0 +1,197 @@
+package dev.pileus.model.internal.backup.worth;
+
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.internal.DataIdentity;
+import dev.pileus.model.internal.backup.store.BackupItem;
+import dev.pileus.model.internal.backup.store.BackupStore;
+import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.internal.backup.worth.ProofResult.Tested;
+import dev.pileus.model.internal.backup.worth.ProofResult.Verdict;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// What was known of the archives in one store when the results of their tests were read.
+public final class BackupWorth {
+    public static final BackupWorth UNTESTED = new BackupWorth(List.of(), Optional.empty());
+
+    private static final int NAMED = 5;
+
+    private final List<ProofResult> results;
+    private final Optional<Phrase> unread;
+    private final Map<Tested, List<ProofResult>> byInstance;
+
+    /// The tests of a backup or an archive, in a few words for a table.
+    public record Rating(Tone tone, Phrase words) {}
+
+    private BackupWorth(List<ProofResult> results, Optional<Phrase> unread) {
+        this.results =
+                results.stream()
+                        .distinct()
+                        .sorted(Comparator.comparing(ProofResult::testedAt).reversed())
+                        .toList();
+        this.unread = unread;
+        byInstance = this.results.stream().collect(Collectors.groupingBy(ProofResult::instance));
+    }
+
+    /// Reads the results of this computer and those in the store; blocks. See [#unread] for a
+    /// failure.
+    ///
+    /// @param configuration the console's configuration directory
+    public static BackupWorth read(Path configuration, BackupStore store) {
+        var results = new ArrayList<ProofResult>();
+        try {
+            results.addAll(ProofResults.of(configuration, store).read());
+            store.testResults()
+                    .forEach(
+                            (place, content) -> results.addAll(ProofResults.parse(place, content)));
+            return new BackupWorth(results, Optional.empty());
+        } catch (FailedException e) {
+            return new BackupWorth(results, Optional.of(e.words()));
+        }
+    }
+
+    /// Returns all results, the newest first.
+    public List<ProofResult> results() {
+        return results;
+    }
+
+    /// Returns why results are missing. An archive without one may then have passed or failed.
+    public Optional<Phrase> unread() {
+        return unread;
+    }
+
+    /// Returns the verdict of an archive's last test.
+    public Optional<Verdict> verdict(StoredBackup backup, BackupItem item) {
+        return verdicts(backup, item).stream().findFirst();
+    }
+
+    private List<Verdict> verdicts(StoredBackup backup, BackupItem item) {
+        return byInstance.getOrDefault(Tested.of(backup, item), List.of()).stream()
+                .filter(result -> result.backupAt().equals(backup.startedAt()))
+                .map(ProofResult::verdict)
+                .toList();
+    }
+
+    /// Returns the merits of an archive, in their order; none if it may lack files.
+    public Set<Merit> merits(StoredBackup backup, BackupItem item) {
+        var merits = EnumSet.noneOf(Merit.class);
+        if (backup.requireManifest().mayLackFiles(item)) {
+            return merits;
+        }
+        var verdicts = verdicts(backup, item);
+        if (verdicts.contains(Verdict.PASSED)) {
+            merits.add(Merit.PASSED);
+        }
+        if (verdicts.stream().anyMatch(Verdict::isProven)) {
+            merits.add(Merit.STARTED);
+        }
+        if (item.capture().isOneMoment()) {
+            merits.add(Merit.ONE_MOMENT);
+        }
+        if (!hasFailed(backup, item)) {
+            merits.add(Merit.NOT_FAILED);
+        }
+        return merits;
+    }
+
+    private boolean hasFailed(StoredBackup backup, BackupItem item) {
+        return verdict(backup, item).filter(verdict -> !verdict.isProven()).isPresent();
+    }
+
+    /// Rates one archive. A volume has no words, since it is only tested with an instance.
+    public Rating rating(StoredBackup backup, BackupItem item) {
+        return verdict(backup, item)
+                .map(verdict -> new Rating(verdict.tone(), verdict.words()))
+                .orElseGet(() -> untested(item.kind() == BackupItem.Kind.INSTANCE));
+    }
+
+    /// Rates a backup by the worst result of its instances.
+    public Rating rating(StoredBackup backup) {
+        var instances =
+                backup.items().stream()
+                        .filter(item -> item.kind() == BackupItem.Kind.INSTANCE)
+                        .toList();
+        var verdicts = instances.stream().flatMap(item -> verdict(backup, item).stream()).toList();
+        long failed = verdicts.stream().filter(verdict -> !verdict.isProven()).count();
+        if (failed > 0) {
+            return new Rating(
+                    Tone.DANGER, Phrase.of("proof.rating.failed", failed, instances.size()));
+        }
+        if (verdicts.isEmpty() || unread.isPresent()) {
+            return untested(!instances.isEmpty());
+        }
+        var key =
+                verdicts.contains(Verdict.STARTED) ? "proof.rating.started" : "proof.rating.passed";
+        return new Rating(
+                verdicts.size() == instances.size() ? Tone.OK : Tone.NEUTRAL,
+                Phrase.of(key, verdicts.size(), instances.size()));
+    }
+
+    private Rating untested(boolean testable) {
+        var words = Phrase.of(unread.isPresent() ? "proof.rating.unknown" : "proof.rating.none");
+        return new Rating(Tone.NEUTRAL, testable ? words : Phrase.verbatim(""));
+    }
+
+    /// Returns the cautions for those of a backup's archives that have failed their test, each with
+    /// the newest backup in which they have passed. Reads the store if there is a failure.
+    public List<Remark> cautions(StoredBackup backup, List<BackupItem> items) {
+        var cautions = new ArrayList<Remark>();
+        var failed = items.stream().filter(item -> hasFailed(backup, item)).toList();
+        var proven =
+                failed.isEmpty() ? Map.<DataIdentity, Phrase>of() : newestProven(backup.store());
+        var labelsByAdvice = new LinkedHashMap<Phrase, List<String>>();
+        for (var item : failed) {
+            var advice =
+                    Phrase.of(
+                            "proof.caution.detail",
+                            rating(backup, item).words(),
+                            proven.getOrDefault(
+                                    item.identity(), Phrase.of("proof.caution.noOther")));
+            labelsByAdvice.computeIfAbsent(advice, _ -> new ArrayList<>()).add(item.label());
+        }
+        for (var alike : labelsByAdvice.entrySet()) {
+            var headline =
+                    Phrase.of(
+                            "proof.caution",
+                            backup.id(),
+                            Phrase.firstOf(alike.getValue(), NAMED, ", "));
+            cautions.add(new Remark(Tone.CAUTION, headline, alike.getKey()));
+        }
+        unread.ifPresent(why ->
+                cautions.add(new Remark(Tone.CAUTION, Phrase.of("proof.caution.unread"), why)));
+        return cautions;
+    }
+
+    /// Names for each instance the newest intact backup in which it has passed its check, or else
+    /// has at least started.
+    private Map<DataIdentity, Phrase> newestProven(BackupStore store) {
+        var advice = new HashMap<DataIdentity, Phrase>();
+        var intact = store.stream().filter(backup -> backup.problems().isEmpty()).toList();
+        for (var wanted : List.of(Verdict.PASSED, Verdict.STARTED)) {
+            for (var backup : intact) {
+                var words =
+                        Phrase.of(
+                                "proof.caution.other",
+                                backup.id(),
+                                new Phrase.FullMoment(backup.startedAt()),
+                                wanted.words());
+                backup.items().stream()
+                        .filter(item -> verdict(backup, item).equals(Optional.of(wanted)))
+                        .forEach(item -> advice.putIfAbsent(item.identity(), words));
+            }
+        }
+        return advice;
+    }
+}
