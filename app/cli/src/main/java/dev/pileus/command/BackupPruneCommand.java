@@ -55,6 +55,7 @@ final class BackupPruneCommand extends ConsoleCommand {
         var retention =
                 new Retention(
                         folder,
+                        invocation.directory(),
                         keep.policy(),
                         invocation.clock(),
                         backup ->

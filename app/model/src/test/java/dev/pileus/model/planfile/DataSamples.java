@@ -189,6 +189,7 @@ final class DataSamples {
         var retention =
                 new Retention(
                         new BackupFolder(Path.of(request.folder())),
+                        backup.resolveSibling("console"),
                         request.retention(),
                         SamplePlans.CLOCK,
                         _ -> Optional.of("own"));

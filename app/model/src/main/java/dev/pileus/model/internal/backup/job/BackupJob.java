@@ -68,6 +68,7 @@ public record BackupJob(Path configuration, ClusterConnection connection, Clock 
         var owners = new BackupOwners(journal);
         return new Retention(
                 store,
+                configuration,
                 policy,
                 clock,
                 backup -> Optional.of(owners.of(backup)).filter(journal.id()::equals));

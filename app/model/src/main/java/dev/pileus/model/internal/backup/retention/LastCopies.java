@@ -3,7 +3,6 @@ package dev.pileus.model.internal.backup.retention;
 import dev.pileus.api.Json;
 import dev.pileus.api.Project;
 import dev.pileus.api.StorageVolume;
-import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupManifest;
 import dev.pileus.model.internal.backup.store.StoredBackup;
@@ -11,23 +10,14 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Chooses the archives of a backup that outlive it.
+/// Finds the volumes that stay with the last copies of instances.
 final class LastCopies {
     private LastCopies() {}
-
-    /// Returns the archives of which no later backup has a copy, except ephemeral instances.
-    static List<BackupItem> of(StoredBackup backup, Set<DataIdentity> heldLater) {
-        return backup.items().stream()
-                .filter(item -> item.instance() == null || !item.instance().ephemeral())
-                .filter(item -> !heldLater.contains(item.identity()))
-                .toList();
-    }
 
     /// Adds the volumes that the instances attach, so that both are restored from one backup.
     static List<BackupItem> withVolumes(List<BackupItem> chosen, StoredBackup backup) {

@@ -8,11 +8,13 @@ import dev.pileus.model.internal.backup.store.BackupStore;
 import dev.pileus.model.internal.backup.store.BackupVerifier;
 import dev.pileus.model.internal.backup.store.StoreException;
 import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.internal.backup.worth.BackupWorth;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -26,9 +28,11 @@ import java.util.stream.Stream;
 /// Applies a policy to the backups in a store, to each cluster's apart. Methods block, and throw a
 /// [FailedException] with a text for the user.
 ///
+/// @param configuration the console's configuration directory
 /// @param cluster returns the key of a backup's cluster; empty to ignore the backup
 public record Retention(
         BackupStore store,
+        Path configuration,
         RetentionPolicy policy,
         Clock clock,
         Function<StoredBackup, Optional<String>> cluster) {
@@ -51,13 +55,19 @@ public record Retention(
     /// @param coming backups that will exist by then
     public List<RetentionDecision> forecast(BackupListing listing, List<StoredBackup> coming) {
         var stored = listing.stream().map(LastCopies::abridged);
-        return decide(Stream.concat(coming.stream(), stored).toList(), (_, _) -> true);
+        return decide(Stream.concat(coming.stream(), stored).toList(), worth(), (_, _) -> true);
     }
 
     /// Decides after verifying the copies that would remain. Changes nothing.
     public List<RetentionDecision> decide(Listener listener) {
+        var backups = read();
+        var worth = worth();
+        if (worth.unread().isPresent()) {
+            throw new FailedException(worth.unread().get());
+        }
         return decide(
-                read(),
+                backups,
+                worth,
                 (backup, item) -> {
                     var what = Phrase.of("retention.verifying", backup.id(), item.label());
                     return BackupVerifier.verify(
@@ -69,20 +79,26 @@ public record Retention(
                 });
     }
 
+    private BackupWorth worth() {
+        return policy.keepsAll() ? BackupWorth.UNTESTED : BackupWorth.read(configuration, store);
+    }
+
     private List<StoredBackup> read() {
         return store.stream().map(LastCopies::abridged).toList();
     }
 
     private List<RetentionDecision> decide(
-            List<StoredBackup> backups, BiPredicate<StoredBackup, BackupItem> isGood) {
+            List<StoredBackup> backups,
+            BackupWorth worth,
+            BiPredicate<StoredBackup, BackupItem> isGood) {
         var byCluster = new LinkedHashMap<String, List<StoredBackup>>();
         backups.forEach(one ->
                 cluster.apply(one)
                         .ifPresent(key ->
                                 byCluster.computeIfAbsent(key, _ -> new ArrayList<>()).add(one)));
         return byCluster.values().stream()
-                .flatMap(
-                        own -> new RetentionSelection(own, policy, clock, isGood).decide().stream())
+                .flatMap(own ->
+                        new RetentionSelection(own, policy, clock, worth, isGood).decide().stream())
                 .toList();
     }
 

@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 public record RetentionDecision(
         StoredBackup backup, List<Phrase> reasons, List<BackupItem> remaining, boolean damaged) {
     static final String LAST_COPY = "retention.lastCopy";
+    static final String BEST_COPY = "retention.bestCopy";
 
     public RetentionDecision {
         reasons = List.copyOf(reasons);
@@ -47,7 +48,7 @@ public record RetentionDecision(
                         .filter(one ->
                                 one.isKept()
                                         && one.reasons.getFirst() instanceof Phrase.Keyed why
-                                        && why.key().equals(LAST_COPY))
+                                        && List.of(LAST_COPY, BEST_COPY).contains(why.key()))
                         .mapToLong(one -> one.remaining.stream().mapToLong(BackupItem::bytes).sum())
                         .summaryStatistics();
         return sizes.getCount() == 0

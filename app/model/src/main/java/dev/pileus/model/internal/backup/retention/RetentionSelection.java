@@ -1,9 +1,10 @@
 package dev.pileus.model.internal.backup.retention;
 
-import dev.pileus.model.change.internal.DataIdentity;
+import dev.pileus.model.internal.backup.retention.Survivors.Copy;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupManifest;
 import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.internal.backup.worth.BackupWorth;
 import dev.pileus.model.text.Phrase;
 import java.time.Clock;
 import java.time.Instant;
@@ -13,7 +14,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
@@ -23,19 +23,19 @@ import java.util.stream.Stream;
 /// Decides which backups of one cluster are kept. Touches no file. Used once.
 ///
 /// Each scope is a series of its own. A backup that the policy does not keep is thinned to its last
-/// copies: the archives of which no later backup that stays has a good copy. Without any, it is
-/// deleted. A damaged copy takes its backup out of the count, and the decision starts again.
+/// copies: the archives of which no later backup that stays has an intact copy with the same
+/// merits. Without any, it is deleted. A damaged copy takes its backup out of the count, and the
+/// decision starts again.
 final class RetentionSelection {
     private final List<StoredBackup> backups;
     private final RetentionPolicy policy;
     private final Clock clock;
+    private final BackupWorth worth;
     private final BiPredicate<StoredBackup, BackupItem> isGood;
     private final Map<String, Boolean> checked = new HashMap<>();
     private final Set<String> damaged = new HashSet<>();
     private final Map<String, List<Phrase>> reasons = new HashMap<>();
     private final Map<String, List<BackupItem>> remaining = new HashMap<>();
-
-    private record Copy(StoredBackup backup, BackupItem item) {}
 
     /// Creates the selection.
     ///
@@ -44,6 +44,7 @@ final class RetentionSelection {
             List<StoredBackup> backups,
             RetentionPolicy policy,
             Clock clock,
+            BackupWorth worth,
             BiPredicate<StoredBackup, BackupItem> isGood) {
         this.backups =
                 backups.stream()
@@ -51,6 +52,7 @@ final class RetentionSelection {
                         .toList();
         this.policy = policy;
         this.clock = clock;
+        this.worth = worth;
         this.isGood = isGood;
     }
 
@@ -92,6 +94,9 @@ final class RetentionSelection {
         if (backup.startedAt().isAfter(clock.instant())) {
             return Optional.of(Phrase.of("retention.future"));
         }
+        if (worth.unread().isPresent()) {
+            return Optional.of(Phrase.of("retention.uncounted", worth.unread().get()));
+        }
         return Optional.of(policy.words()).filter(_ -> policy.keepsAll());
     }
 
@@ -115,7 +120,7 @@ final class RetentionSelection {
 
     /// Returns false if a copy that would remain is damaged.
     private boolean keepLastCopies(List<StoredBackup> counted) {
-        var survivors = new HashMap<DataIdentity, Copy>();
+        var survivors = new Survivors(worth);
         // A killed thinning leaves two backups of one time, of which the smaller comes first.
         var order =
                 Comparator.comparing(StoredBackup::startedAt)
@@ -124,28 +129,26 @@ final class RetentionSelection {
                         .thenComparingInt(one -> one.items().size());
         for (var backup : counted.stream().sorted(order).toList()) {
             if (isKept(backup)) {
-                addCopies(backup, backup.items(), survivors);
+                survivors.add(backup, backup.items());
                 continue;
             }
-            var last = LastCopies.of(backup, survivors.keySet());
+            var last = survivors.irreplaceable(backup);
             var staying = LastCopies.withVolumes(last, backup);
             remaining.put(backup.name(), staying);
             if (!last.isEmpty()) {
-                var names = DataIdentity.names(last.stream().map(BackupItem::identity).toList());
-                reasons.put(backup.name(), List.of(Phrase.of(RetentionDecision.LAST_COPY, names)));
+                reasons.put(backup.name(), survivors.reasons(backup, last));
             }
             var reliedOn =
                     Stream.of(
                             successor(backup, counted),
                             backup.items().stream()
-                                    .map(item -> survivors.get(item.identity()))
-                                    .filter(Objects::nonNull),
+                                    .flatMap(item -> survivors.replacement(backup, item).stream()),
                             staying.stream().map(item -> new Copy(backup, item)));
             boolean removes = last.isEmpty() || staying.size() < backup.items().size();
             if (removes && !reliedOn.flatMap(copies -> copies).allMatch(this::verify)) {
                 return false;
             }
-            addCopies(backup, last, survivors);
+            survivors.add(backup, last);
         }
         return true;
     }
@@ -159,21 +162,6 @@ final class RetentionSelection {
                         one.isComplete() && one.manifest().map(BackupManifest::scope).equals(scope))
                 .limit(1)
                 .flatMap(one -> one.items().stream().map(item -> new Copy(one, item)));
-    }
-
-    /// Prefers complete backups, so that a damaged one is found before it displaces a good one.
-    private static void addCopies(
-            StoredBackup backup, List<BackupItem> items, Map<DataIdentity, Copy> survivors) {
-        items.stream()
-                .filter(item -> !backup.manifest().orElseThrow().mayLackFiles(item))
-                .forEach(item ->
-                        survivors.merge(
-                                item.identity(),
-                                new Copy(backup, item),
-                                (later, earlier) ->
-                                        later.backup().isComplete() || !backup.isComplete()
-                                                ? later
-                                                : earlier));
     }
 
     private boolean verify(Copy copy) {

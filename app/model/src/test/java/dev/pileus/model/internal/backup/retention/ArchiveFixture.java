@@ -33,7 +33,7 @@ public final class ArchiveFixture {
     public static final Instant NOW = Instant.parse("2027-01-05T12:00:00Z");
     public static final Clock CLOCK = Clock.fixed(NOW, ZoneOffset.UTC);
     public static final Messages ENGLISH = new Messages(Language.ENGLISH, CLOCK);
-    private static final String CONTENT = "archive";
+    static final String CONTENT = "archive";
 
     private ArchiveFixture() {}
 

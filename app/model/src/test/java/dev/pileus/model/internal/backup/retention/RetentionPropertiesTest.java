@@ -9,6 +9,7 @@ import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupManifest;
 import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.internal.backup.worth.BackupWorth;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -186,6 +187,7 @@ class RetentionPropertiesTest {
                         all.stream().map(Sample::backup).toList(),
                         policy,
                         CLOCK,
+                        BackupWorth.UNTESTED,
                         (backup, item) -> !all.contains(new Sample(backup, item.name())))
                 .decide();
     }

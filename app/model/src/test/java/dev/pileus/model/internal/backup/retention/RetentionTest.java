@@ -10,6 +10,7 @@ import dev.pileus.model.internal.backup.store.BackupOmission;
 import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.internal.backup.store.BackupVerifier;
 import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.internal.backup.worth.BackupWorth;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,6 +47,7 @@ class RetentionTest {
                         backups,
                         new RetentionPolicy(1, 0, 0, 0),
                         ArchiveFixture.CLOCK,
+                        BackupWorth.UNTESTED,
                         (_, _) -> true);
 
         assertThat(selection.decide())
@@ -168,6 +170,7 @@ class RetentionTest {
     private Retention keepOne() {
         return new Retention(
                 new BackupFolder(folder),
+                folder,
                 new RetentionPolicy(1, 0, 0, 0),
                 ArchiveFixture.CLOCK,
                 _ -> Optional.of("prod"));

@@ -185,6 +185,7 @@ class ThinningTest {
         var retention =
                 new Retention(
                         new BackupFolder(folder),
+                        folder,
                         new RetentionPolicy(1, 0, 0, 0),
                         ArchiveFixture.CLOCK,
                         _ -> Optional.of("prod"));

@@ -215,7 +215,11 @@ class UnpackedBackupIT {
                 new RecordedBackupPlan(
                         BackupPlan.prepare(connection, settings, BackupListing.of(store), clock),
                         new Retention(
-                                store, RetentionPolicy.KEEP_ALL, clock, _ -> Optional.empty()),
+                                store,
+                                store.workspace(),
+                                RetentionPolicy.KEEP_ALL,
+                                clock,
+                                _ -> Optional.empty()),
                         List.of(),
                         () -> journal.begin(store, settings.scope(), clock.instant()));
         PlanRunner.of(connection).runOrThrow(plan, Consent.to(plan));

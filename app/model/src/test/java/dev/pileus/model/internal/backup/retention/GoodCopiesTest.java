@@ -1,0 +1,106 @@
+package dev.pileus.model.internal.backup.retention;
+
+import static dev.pileus.model.internal.backup.store.Capture.Method.PAUSED;
+import static dev.pileus.model.internal.backup.store.Capture.Method.RUNNING;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.pileus.model.internal.backup.store.BackupFolder;
+import dev.pileus.model.internal.backup.store.BackupItem;
+import dev.pileus.model.internal.backup.store.BackupListing;
+import dev.pileus.model.internal.backup.worth.ProofResult.Verdict;
+import dev.pileus.model.internal.backup.worth.ProofResults;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class GoodCopiesTest {
+    @TempDir Path folder;
+    private StoreScenario scenario;
+
+    @BeforeEach
+    void begin() {
+        scenario = new StoreScenario(() -> new BackupFolder(folder), folder.resolve("console"));
+    }
+
+    @Test
+    void keepsTheNewestCopyOfOneMomentUntilThereIsANewerOne() throws IOException {
+        scenario.backUp(PAUSED, "db");
+        scenario.backUp(PAUSED, "db");
+        scenario.backUp(RUNNING, "db");
+        assertThat(scenario.prune(1))
+                .containsExactly("last", "newest copy of default/db that shows one moment", "");
+
+        scenario.backUp(PAUSED, "db");
+        assertThat(scenario.prune(1)).containsExactly("last", "", "");
+    }
+
+    @Test
+    void thinsToTheCopyThatPassedWithItsVolume() throws IOException {
+        var good = scenario.backUp(PAUSED, "app", "vol", "web");
+        scenario.test(good, "app", Verdict.PASSED);
+        scenario.test(scenario.backUp(PAUSED, "app", "vol", "web"), "app", Verdict.CHECK_FAILED);
+
+        assertThat(scenario.prune(1))
+                .containsExactly("last", "newest copy of default/app that passed its test")
+                .isEqualTo(scenario.prune(1));
+        assertThat(good.store().read(good.id()).items())
+                .map(BackupItem::name)
+                .containsExactly("app", "vol");
+    }
+
+    @Test
+    void onlyAPassedCheckReplacesAPassedCheck() throws IOException {
+        scenario.test(scenario.backUp(PAUSED, "db"), "db", Verdict.PASSED);
+        var newer = scenario.backUp(PAUSED, "db");
+        assertThat(scenario.prune(1)).doesNotContain("");
+        scenario.test(newer, "db", Verdict.STARTED);
+        assertThat(scenario.prune(1)).doesNotContain("");
+        scenario.test(newer, "db", Verdict.PASSED);
+        assertThat(scenario.prune(1)).containsExactly("last", "");
+    }
+
+    @Test
+    void aCopyThatFailedReplacesNoUntestedOne() throws IOException {
+        scenario.backUp(PAUSED, "db");
+        scenario.test(scenario.backUp(PAUSED, "db"), "db", Verdict.NOT_RUNNING);
+        assertThat(scenario.prune(1))
+                .containsExactly("last", "newest copy of default/db that has not failed its test");
+
+        scenario.backUp(RUNNING, "db");
+        assertThat(scenario.prune(1))
+                .endsWith(
+                        "newest copy of default/db that shows one moment and has not failed its test");
+    }
+
+    @Test
+    void aDamagedCopyThatPassedReplacesNoOlderOne() throws IOException {
+        scenario.test(scenario.backUp(PAUSED, "db"), "db", Verdict.PASSED);
+        var rotten = scenario.backUp(PAUSED, "db");
+        scenario.test(rotten, "db", Verdict.PASSED);
+        ArchiveFixture.flip(rotten);
+        scenario.backUp(PAUSED, "db");
+
+        assertThat(scenario.prune(1))
+                .containsExactly(
+                        "last",
+                        "not counted: Damaged",
+                        "newest copy of default/db that passed its test");
+    }
+
+    @Test
+    void deletesNothingIfTheResultsCannotBeRead() throws IOException {
+        scenario.backUp(PAUSED, "db");
+        var store = scenario.backUp(PAUSED, "db").store();
+        Files.writeString(ProofResults.of(folder, store).shared(), "{");
+
+        assertThat(scenario.keeping(1).forecast(BackupListing.of(store), List.of()))
+                .hasSize(2)
+                .noneMatch(RetentionDecision::removes);
+        assertThatThrownBy(() -> scenario.prune(1)).hasMessageContaining("proof.file.damaged");
+    }
+}
