@@ -154,6 +154,8 @@ final class BackupExtractCommand extends ConsoleCommand {
                         backup.id(),
                         new Phrase.FullMoment(backup.startedAt()),
                         archive.item().label()));
+        choice.testCautions(List.of(archive.item()))
+                .forEach(caution -> invocation.warn(caution.sentences()));
         choice.remarks().forEach(one -> invocation.warn(one.headline()));
         archive.refusal()
                 .ifPresent(why -> {

@@ -2,6 +2,7 @@ package dev.pileus.command;
 
 import dev.pileus.api.Json;
 import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.internal.backup.worth.BackupWorth;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
@@ -45,24 +46,36 @@ final class BackupListCommand extends ConsoleCommand {
                         ? folder.list()
                         : List.of(folder.read(id, invocation.clock().instant()));
         var messages = invocation.messages();
+        var worth = BackupWorth.read(invocation.directory(), folder);
         if (format == Format.JSON) {
             var document = Json.mapper().createObjectNode().put("version", JSON_VERSION);
+            worth.unread().ifPresent(why -> document.put("tests_unread", messages.text(why)));
             var entries = document.putArray("backups");
-            backups.forEach(backup -> describe(backup, entries.addObject(), messages));
+            backups.forEach(backup -> describe(backup, worth, entries.addObject(), messages));
             invocation.out().println(Printable.line(document.toString()));
         } else if (backups.isEmpty()) {
             invocation.println(Phrase.of("backup.none", from));
         } else if (id.isEmpty()) {
             var heads =
-                    Stream.of("id", "state", "cluster", "scope", "archives", "size", "running")
+                    Stream.of(
+                                    "id",
+                                    "state",
+                                    "cluster",
+                                    "scope",
+                                    "archives",
+                                    "size",
+                                    "running",
+                                    "test")
                             .map(head -> messages.text("backup.list." + head))
                             .toList();
             Printable.table(
                             Stream.concat(
                                             Stream.of(heads),
-                                            backups.stream().map(one -> row(one, messages)))
+                                            backups.stream().map(one -> row(one, worth, messages)))
                                     .toList())
                     .forEach(invocation::println);
+            folder.orphans().forEach(invocation::warn);
+            worth.unread().ifPresent(invocation::warn);
         } else {
             var backup = backups.getFirst();
             Printable.table(
@@ -72,15 +85,19 @@ final class BackupListCommand extends ConsoleCommand {
                                                     item.label(),
                                                     messages.quantities().bytes(item.bytes()),
                                                     messages.text(item.capture().words()),
-                                                    item.file()))
+                                                    item.file(),
+                                                    messages.text(
+                                                            worth.rating(backup, item).words())))
                                     .toList())
+                    .forEach(invocation::println);
+            PlanText.remarks(worth.cautions(backup, backup.items()), messages)
                     .forEach(invocation::println);
             PlanText.remarks(backup.remarks(), messages).forEach(invocation::println);
         }
         return 0;
     }
 
-    private static List<String> row(StoredBackup backup, Messages messages) {
+    private static List<String> row(StoredBackup backup, BackupWorth worth, Messages messages) {
         var manifest = backup.manifest();
         return List.of(
                 backup.id(),
@@ -96,16 +113,22 @@ final class BackupListCommand extends ConsoleCommand {
                                                         .filter(item ->
                                                                 !item.capture().isOneMoment())
                                                         .count()))
-                        .orElse(""));
+                        .orElse(""),
+                messages.text(worth.rating(backup).words()));
     }
 
     /// Adds the manifest without the server's records, whose configuration may hold secrets.
-    private static void describe(StoredBackup backup, ObjectNode entry, Messages messages) {
+    private static void describe(
+            StoredBackup backup, BackupWorth worth, ObjectNode entry, Messages messages) {
         entry.put("id", backup.id())
                 .put("state", backup.state().id())
                 .put("path", backup.location());
         var problems = entry.putArray("problems");
         backup.problems().forEach(problem -> problems.add(messages.text(problem)));
+        var tests = entry.putObject("tests");
+        for (var item : backup.items()) {
+            worth.verdict(backup, item).ifPresent(verdict -> tests.put(item.label(), verdict.id()));
+        }
         backup.manifest()
                 .ifPresent(manifest -> {
                     ObjectNode fields = Json.mapper().valueToTree(manifest);

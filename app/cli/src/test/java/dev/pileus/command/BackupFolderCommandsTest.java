@@ -11,6 +11,8 @@ import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupManifest;
 import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.internal.backup.store.BackupVerifier;
+import dev.pileus.model.internal.backup.worth.ProofResult;
+import dev.pileus.model.internal.backup.worth.ProofResults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -138,6 +140,27 @@ class BackupFolderCommandsTest {
         assertThat(listed.path("state").asString()).isEqualTo("complete");
         assertThat(listed.at("/items/0/kind").asString()).isEqualTo("instance");
         assertThat(json).doesNotContain("secret");
+    }
+
+    @Test
+    void listsAFailedTest() {
+        assertThat(run("list").out()).contains("Not tested");
+        var stored = new BackupFolder(folder).read(ID);
+        var web = ProofResult.Tested.of(stored, stored.items().getFirst());
+        ProofResults.of(folder.resolve("another console"), stored.store())
+                .add(
+                        new ProofResult(
+                                web,
+                                stored.startedAt(),
+                                Instant.EPOCH,
+                                ProofResult.Verdict.CHECK_FAILED),
+                        _ -> true);
+
+        assertThat(run("list").out()).containsPattern(ID + ".* 1 of 1 failed");
+        assertThat(run("list", ID).out())
+                .containsSubsequence("check failed", "failed its test for default/web");
+        assertThat(run("list", "--format=json").out())
+                .contains("\"tests\":{\"default/web\":\"check_failed\"}");
     }
 
     @Test

@@ -5,7 +5,9 @@ import dev.pileus.model.internal.backup.location.BackupStores;
 import dev.pileus.model.internal.backup.restore.BackupHistory.Archive;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupManifest;
+import dev.pileus.model.internal.backup.store.BackupStore;
 import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.internal.backup.worth.BackupWorth;
 import dev.pileus.model.internal.connections.DefaultClusterName;
 import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.text.Phrase;
@@ -17,6 +19,9 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The backups that a command restores from.
@@ -29,15 +34,22 @@ public final class BackupChoice {
     private final RestoreSource source;
     private final List<Phrase> notices;
     private final InstantSource time;
+    private final Function<BackupStore, BackupWorth> worth;
 
-    private BackupChoice(RestoreSource source, List<Phrase> notices, InstantSource time) {
+    private BackupChoice(
+            RestoreSource source,
+            List<Phrase> notices,
+            InstantSource time,
+            Function<BackupStore, BackupWorth> worth) {
         this.source = source;
         this.notices = notices;
         this.time = time;
+        this.worth = worth;
     }
 
-    static BackupChoice of(StoredBackup backup, InstantSource time) {
-        return new BackupChoice(RestoreSource.of(backup), List.of(), time);
+    static BackupChoice of(
+            StoredBackup backup, InstantSource time, Function<BackupStore, BackupWorth> worth) {
+        return new BackupChoice(RestoreSource.of(backup), List.of(), time, worth);
     }
 
     /// Finds the named backup, or else the newest whole archive of everything selected; blocks. A
@@ -53,6 +65,8 @@ public final class BackupChoice {
         var id = location.id();
         var cluster = location.cluster();
         var store = BackupStores.of(from, configuration);
+        Function<BackupStore, BackupWorth> worth =
+                tested -> BackupWorth.read(configuration, tested);
         var single = store.single();
         boolean isNamed = id.isEmpty() ? single.isPresent() : !id.equals(LATEST);
         var candidates =
@@ -73,7 +87,7 @@ public final class BackupChoice {
             return all.stream()
                     .filter(one -> id.isEmpty() || one.id().equals(id) || one.name().equals(id))
                     .findFirst()
-                    .map(one -> of(one, time))
+                    .map(one -> of(one, time, worth))
                     .orElseThrow(() -> new FailedException(Phrase.of("backup.unknown", from, id)));
         }
         if (clusters(all).size() > 1) {
@@ -123,7 +137,7 @@ public final class BackupChoice {
         var future = misdated.stream().map(one -> Phrase.of("restore.choice.future", one.id()));
         var notices = new ArrayList<>(Stream.concat(future, passedOver).toList());
         notices.addAll(store.orphans());
-        return new BackupChoice(source, notices, time);
+        return new BackupChoice(source, notices, time, worth);
     }
 
     /// Finds the one backup that a request names; blocks.
@@ -158,6 +172,22 @@ public final class BackupChoice {
     /// Returns the cautions about the choice.
     public List<Remark> remarks() {
         return source.remarks();
+    }
+
+    /// Returns the cautions for those of some chosen archives that have failed their test; blocks.
+    public List<Remark> testCautions(List<BackupItem> items) {
+        var known = worth.apply(backup().store());
+        var byBackup =
+                items.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        item -> backupOf(item).name(),
+                                        TreeMap::new,
+                                        Collectors.toList()));
+        return byBackup.values().stream()
+                .flatMap(alike -> known.cautions(backupOf(alike.getFirst()), alike).stream())
+                .distinct()
+                .toList();
     }
 
     RestoreSource source() {

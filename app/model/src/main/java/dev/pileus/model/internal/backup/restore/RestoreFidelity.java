@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 /// Collects how restored instances and volumes will differ from their originals. Used for one plan;
 /// reads the start of each archive.
 final class RestoreFidelity {
+    private final BackupChoice choice;
     private final RestoreSource source;
     private final ClusterImage image;
     private final InstantSource time;
@@ -37,14 +38,11 @@ final class RestoreFidelity {
 
     private final Map<String, List<String>> notes = new LinkedHashMap<>();
 
-    RestoreFidelity(
-            RestoreSource source,
-            ClusterImage image,
-            InstantSource time,
-            Function<String, MemberUpload> probe) {
-        this.source = source;
+    RestoreFidelity(BackupChoice choice, ClusterImage image, Function<String, MemberUpload> probe) {
+        this.choice = choice;
+        this.source = choice.source();
         this.image = image;
-        this.time = time;
+        this.time = choice.time();
         this.probe = probe;
     }
 
@@ -156,7 +154,7 @@ final class RestoreFidelity {
                         .filter(Archive::mayLackFiles)
                         .map(one -> one.item().label())
                         .toList();
-        var all = new ArrayList<Remark>();
+        var all = new ArrayList<>(choice.testCautions(items));
         if (!doubtful.isEmpty()) {
             all.add(Remark.caution("restore.differs.doubtful", RestoreDraft.some(doubtful)));
         }

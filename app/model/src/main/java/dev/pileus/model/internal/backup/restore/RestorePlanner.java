@@ -93,7 +93,7 @@ public final class RestorePlanner {
     BackupRestorePlan plan(RestoreRequest request, Optional<SettingsRestore> settings) {
         var draft = new RestoreDraft();
         var scope = scope(request.selection());
-        var fidelity = new RestoreFidelity(choice.source(), target.image(), choice.time(), ways);
+        var fidelity = new RestoreFidelity(choice, target.image(), ways);
         var fault = fault(request, scope);
         if (fault.isPresent()) {
             draft.add(fault.get());

@@ -3,8 +3,13 @@ package dev.pileus.model.internal.backup.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Project;
+import dev.pileus.model.internal.backup.retention.ArchiveFixture;
+import dev.pileus.model.internal.backup.retention.StoreScenario;
+import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.model.internal.backup.store.BackupOmission;
 import dev.pileus.model.internal.backup.store.BackupOmission.Reason;
+import dev.pileus.model.internal.backup.store.Capture;
+import dev.pileus.model.internal.backup.worth.ProofResult;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
@@ -62,6 +67,43 @@ class RestoreFidelityTest {
         assertThat(plan().steps()).hasSize(1);
         assertThat(plan().isWhole()).isFalse();
         assertThat(cautions(plan())).contains("may lack files");
+    }
+
+    @Test
+    void warnsOfAFailedTestAndNamesTheBackupThatPassed(@TempDir Path folder) throws IOException {
+        var store = new BackupFolder(folder);
+        var scenario = new StoreScenario(() -> store, folder);
+        var good = scenario.backUp(Capture.Method.STOPPED, "web", "db");
+        var bad = scenario.backUp(Capture.Method.STOPPED, "web", "db");
+        scenario.test(good, "web", ProofResult.Verdict.PASSED);
+        scenario.test(bad, "web", ProofResult.Verdict.CHECK_FAILED);
+        scenario.test(bad, "db", ProofResult.Verdict.NOT_RUNNING);
+
+        for (var id : List.of("", "latest", bad.id())) {
+            var choice =
+                    BackupChoice.of(
+                            new BackupLocation(folder, id, ""),
+                            folder,
+                            selection,
+                            InstantSource.system());
+            var fidelity = new RestoreFidelity(choice, image(), _ -> MemberUpload.DIRECT);
+            choice.items().forEach(fidelity::addRestored);
+
+            assertThat(fidelity.findings().cautions())
+                    .map(caution -> ArchiveFixture.ENGLISH.text(caution.sentences()))
+                    .satisfiesExactly(
+                            web ->
+                                    assertThat(web)
+                                            .contains(
+                                                    bad.id() + " failed its test for default/web",
+                                                    "that passed is " + good.id()),
+                            db ->
+                                    assertThat(db)
+                                            .contains(
+                                                    "default/db",
+                                                    "did not run",
+                                                    "No other backup"));
+        }
     }
 
     @Test

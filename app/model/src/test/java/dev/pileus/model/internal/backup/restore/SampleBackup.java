@@ -16,6 +16,7 @@ import dev.pileus.model.internal.backup.store.BackupManifest;
 import dev.pileus.model.internal.backup.store.BackupOmission;
 import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.internal.backup.worth.BackupWorth;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
@@ -166,7 +167,8 @@ public final class SampleBackup {
                         Optional.of(manifest()),
                         List.of());
         return plan(
-                BackupChoice.of(backup, InstantSource.fixed(Instant.EPOCH)),
+                BackupChoice.of(
+                        backup, InstantSource.fixed(Instant.EPOCH), _ -> BackupWorth.UNTESTED),
                 image,
                 selection,
                 mapping);
