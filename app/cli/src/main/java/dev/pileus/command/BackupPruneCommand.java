@@ -1,11 +1,15 @@
 package dev.pileus.command;
 
+import dev.pileus.model.change.Consent;
+import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.internal.backup.job.BackupJournals;
 import dev.pileus.model.internal.backup.job.BackupOwners;
+import dev.pileus.model.internal.backup.job.PruneRequest;
 import dev.pileus.model.internal.backup.retention.Retention;
 import dev.pileus.model.internal.backup.retention.RetentionDecision;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.connections.DefaultClusterName;
+import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.text.Phrase;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -61,18 +65,18 @@ final class BackupPruneCommand extends ConsoleCommand {
                         backup ->
                                 Optional.of(owners.of(backup))
                                         .filter(key -> key.isEmpty() || chosen.contains(key)));
-        if (dryRun) {
-            var decisions = decide(retention, invocation);
-            invocation.println(Phrase.of("retention.cli.dryRun"));
-            return decisions.stream().anyMatch(RetentionDecision::damaged)
-                    ? CommandFailure.FAILED
-                    : 0;
-        }
-        try (var _ = folder.lock()) {
-            var remarks = retention.delete(decide(retention, invocation));
-            PlanText.remarks(remarks, invocation.messages()).forEach(invocation::println);
-            return Retention.succeeded(remarks) ? 0 : CommandFailure.FAILED;
-        }
+        return dryRun ? preview(retention, invocation) : prune(retention, invocation);
+    }
+
+    private static int prune(Retention retention, Invocation invocation) {
+        var request = new PruneRequest(retention.store().location(), retention.policy());
+        var facts = request.read(retention);
+        var plan = Planner.plan(request, facts);
+        RetentionOptions.print(request.draft(facts).shown(), invocation);
+        var outcome =
+                new TerminalRun(invocation, plan).run(PlanRunner.withoutServer(), Consent.to(plan));
+        // The runner refuses a plan that has nothing to delete, which is no failure here.
+        return Retention.succeeded(outcome.remarks()) ? 0 : CommandFailure.FAILED;
     }
 
     /// Returns the keys of the clusters to prune; several if clusters have had the same name.
@@ -102,11 +106,13 @@ final class BackupPruneCommand extends ConsoleCommand {
         return choices.stream().findFirst().orElse(Set.of());
     }
 
-    private static List<RetentionDecision> decide(Retention retention, Invocation invocation) {
+    /// Unlike the plan, also verifies the copies that would remain.
+    private static int preview(Retention retention, Invocation invocation) {
         var line = new ProgressLine(invocation);
         var decisions = retention.decide(line::show);
         line.clear();
         RetentionOptions.print(decisions, invocation);
-        return decisions;
+        invocation.println(Phrase.of("retention.cli.dryRun"));
+        return decisions.stream().anyMatch(RetentionDecision::damaged) ? CommandFailure.FAILED : 0;
     }
 }

@@ -80,10 +80,15 @@ final class TerminalRun implements PlannedChange.Progress {
 
     /// Works as [#carryOut] for a plan that reports all progress itself, and watches no cluster.
     Outcome transfer(ConnectedCluster cluster, Consent consent) {
+        return run(PlanRunner.of(cluster.connection()), consent);
+    }
+
+    /// Works likewise with any runner.
+    Outcome run(PlanRunner runner, Consent consent) {
         var hook = new Thread(this::stop, "stop the plan");
         Runtime.getRuntime().addShutdownHook(hook);
         try {
-            var outcome = PlanRunner.of(cluster.connection()).run(plan, consent, this);
+            var outcome = runner.run(plan, consent, this);
             end(outcome);
             return outcome;
         } finally {

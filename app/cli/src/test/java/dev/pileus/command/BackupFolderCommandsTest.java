@@ -6,6 +6,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
 import dev.pileus.base.internal.Sha256;
 import dev.pileus.model.internal.backup.store.BackupDefinitions;
+import dev.pileus.model.internal.backup.store.BackupDeletion;
 import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupManifest;
@@ -170,6 +171,31 @@ class BackupFolderCommandsTest {
 
         store("20261228T020000Z", "abcd02");
         assertThat(run("prune", "--keep-last=1", "--cluster=cluster-abcd").status()).isEqualTo(2);
+    }
+
+    @Test
+    void pruneFinishesAKilledDeletionAndThenHasNothingToDo() throws IOException {
+        store("20261227T020000Z", "ab");
+        BackupDeletion.retire(backup);
+
+        var finished = run("prune", "--keep-last=1");
+        assertThat(finished.status()).isZero();
+        assertThat(finished.out()).contains("as planned");
+        assertThat(folder).isDirectoryNotContaining("glob:**.deleted");
+
+        var idle = run("prune", "--keep-last=1");
+        assertThat(idle.status()).isZero();
+        assertThat(idle.out()).contains("There is no backup to delete.");
+    }
+
+    @Test
+    void pruneFailsIfTheResultsOfTestsAreDamaged() throws IOException {
+        Files.writeString(folder.resolve(".pileus-tests.json"), "{");
+
+        var result = run("prune", "--keep-last=1");
+
+        assertThat(result.status()).isOne();
+        assertThat(result.err()).contains("test results", "are damaged");
     }
 
     private void editManifest(String before, String after) throws IOException {

@@ -19,11 +19,13 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,7 +34,7 @@ import org.slf4j.LoggerFactory;
 public final class PlanRunner {
     private static final Logger LOG = LoggerFactory.getLogger(PlanRunner.class);
 
-    private final ServerApi server;
+    private final @Nullable ServerApi server;
     private final Supplier<ConnectionMark> mark;
     private final WorkEvents events;
 
@@ -47,7 +49,8 @@ public final class PlanRunner {
         this(server, mark, new WorkEvents());
     }
 
-    private PlanRunner(ServerApi server, Supplier<ConnectionMark> mark, WorkEvents events) {
+    private PlanRunner(
+            @Nullable ServerApi server, Supplier<ConnectionMark> mark, WorkEvents events) {
         this.events = events;
         this.server = server;
         this.mark = mark;
@@ -58,17 +61,23 @@ public final class PlanRunner {
         return new PlanRunner(connection.api(), connection::mark, connection.workEvents());
     }
 
+    /// Creates a runner for plans that change only files of this computer or of a backup store. It
+    /// has no connection, and so no read-only or production mark.
+    public static PlanRunner withoutServer() {
+        return new PlanRunner(null, () -> ConnectionMark.NONE, new WorkEvents());
+    }
+
     /// Gives a plan access to the server. Only the runner can create a permit, so no caller can
     /// skip its checks.
     public static final class Permit {
-        private final ServerApi server;
+        private final @Nullable ServerApi server;
 
-        private Permit(ServerApi server) {
+        private Permit(@Nullable ServerApi server) {
             this.server = server;
         }
 
         public ServerApi server() {
-            return server;
+            return Objects.requireNonNull(server, "This runner has no server");
         }
     }
 

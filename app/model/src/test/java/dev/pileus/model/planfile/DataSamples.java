@@ -197,7 +197,7 @@ final class DataSamples {
                 new RetentionDecision(BackupFolder.readOne(backup), List.of(), List.of(), false);
         var facts =
                 PlanFacts.of(source(), "")
-                        .with(request, new PrunePlan(retention, List.of(deleted)));
+                        .with(request, new PrunePlan(retention, List.of(deleted), false));
         return new Sample("prune", request, facts, Set.of(), false);
     }
 

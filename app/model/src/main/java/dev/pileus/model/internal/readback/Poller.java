@@ -12,13 +12,14 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Checks postconditions in rounds until none is open.
 ///
 /// @param stopped whether the user has cancelled; what is then open is not confirmed
-public record Poller(ServerApi server, Timer timer, BooleanSupplier stopped) {
+public record Poller(@Nullable ServerApi server, Timer timer, BooleanSupplier stopped) {
     private static final Logger LOG = LoggerFactory.getLogger(Poller.class);
     private static final int AT_ONCE = 16;
     private static final Duration FIRST_PAUSE = Duration.ofMillis(100);

@@ -18,6 +18,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Collects the expected results of one run of a plan, and reads them back. The runner binds it
 /// while the plan runs, so that it reaches the plan through any wrapper. Thread-safe.
@@ -38,11 +39,12 @@ public final class ReadBack {
 
     /// Creates the read-back of one run.
     ///
+    /// @param server null if no postcondition asks one
     /// @param activity is told when the reading starts, and what it waits for
     /// @param completedSteps the postconditions of the steps that earlier attempts have completed,
     ///   with the baselines of that time; this run adds its own
     public ReadBack(
-            ServerApi server,
+            @Nullable ServerApi server,
             BooleanSupplier stopped,
             Consumer<Phrase> activity,
             Map<Object, List<Postcondition>> completedSteps) {

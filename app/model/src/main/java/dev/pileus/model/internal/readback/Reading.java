@@ -4,24 +4,26 @@ import dev.pileus.client.ServerApi;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// One round of reads from the server, which the postconditions of a plan share. Thread-safe.
 public final class Reading {
-    private final ServerApi server;
+    private final @Nullable ServerApi server;
     private final Map<Object, CompletableFuture<Object>> answers;
     private final Duration sinceChange;
 
     /// Starts a round in which nothing has been read.
-    public Reading(ServerApi server) {
+    public Reading(@Nullable ServerApi server) {
         this(server, new ConcurrentHashMap<>(), Duration.ZERO);
     }
 
     private Reading(
-            ServerApi server,
+            @Nullable ServerApi server,
             Map<Object, CompletableFuture<Object>> answers,
             Duration sinceChange) {
         this.server = server;
@@ -31,7 +33,7 @@ public final class Reading {
 
     /// Returns the server, for a read that no other postcondition needs.
     public ServerApi server() {
-        return server;
+        return Objects.requireNonNull(server, "This run has no server");
     }
 
     /// Returns the time from the end of the postcondition's step to the start of this round.
@@ -48,7 +50,7 @@ public final class Reading {
         var mine = new CompletableFuture<Object>();
         var earlier = answers.putIfAbsent(List.of(query.getClass(), List.of(arguments)), mine);
         if (earlier == null) {
-            mine.completeAsync(() -> query.apply(server), Runnable::run);
+            mine.completeAsync(() -> query.apply(server()), Runnable::run);
         }
         try {
             return (T) (earlier == null ? mine : earlier).join();

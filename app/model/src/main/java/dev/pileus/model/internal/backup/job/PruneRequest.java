@@ -1,8 +1,8 @@
 package dev.pileus.model.internal.backup.job;
 
 import dev.pileus.model.internal.backup.retention.PrunePlan;
+import dev.pileus.model.internal.backup.retention.Retention;
 import dev.pileus.model.internal.backup.retention.RetentionPolicy;
-import dev.pileus.model.internal.backup.store.BackupListing;
 import dev.pileus.model.internal.backup.store.FolderRequest;
 import dev.pileus.model.internal.planning.Footprint;
 import dev.pileus.model.internal.planning.PlanFacts;
@@ -10,7 +10,6 @@ import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
 import java.nio.file.Path;
-import java.util.List;
 
 /// A request to delete those of a cluster's backups that a policy does not keep.
 public record PruneRequest(String folder, RetentionPolicy retention)
@@ -32,8 +31,12 @@ public record PruneRequest(String folder, RetentionPolicy retention)
     @Override
     public PrunePlan read(Sources sources, ClusterImage image) {
         var job = BackupJob.of(sources);
-        var pruning = job.retention(job.store(folder), retention);
-        return new PrunePlan(
-                pruning, pruning.forecast(BackupListing.of(pruning.store()), List.of()));
+        return PrunePlan.of(job.retention(job.store(folder), retention));
+    }
+
+    /// Reads the facts without a cluster, for the backups that a retention takes as its own;
+    /// blocks.
+    public PlanFacts read(Retention pruning) {
+        return PlanFacts.of(ClusterImage.nothing(), "").with(this, PrunePlan.of(pruning));
     }
 }

@@ -233,6 +233,11 @@ public final class ResticStore implements BackupStore {
         return done ? OptionalInt.of(count.get()) : OptionalInt.empty();
     }
 
+    @Override
+    public boolean isSweepDue() {
+        return notes.isPruneDue();
+    }
+
     /// Prunes if this computer has forgotten something since it last did.
     @Override
     public List<Remark> sweep() throws IOException {

@@ -20,10 +20,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Deletes and thins old backups, and never removes an archive that it has shown as staying.
-public record PrunePlan(Retention retention, List<RetentionDecision> shown)
+///
+/// @param unfinished whether an earlier deletion has not yet freed its room
+public record PrunePlan(Retention retention, List<RetentionDecision> shown, boolean unfinished)
         implements PlannedChange, Identifying {
     public PrunePlan {
         shown = List.copyOf(shown);
+    }
+
+    /// Reads the store, but no archive; blocks.
+    public static PrunePlan of(Retention retention) {
+        var store = retention.store();
+        return new PrunePlan(retention, retention.forecast(), store.exists() && store.isSweepDue());
     }
 
     @Override
@@ -67,7 +75,7 @@ public record PrunePlan(Retention retention, List<RetentionDecision> shown)
 
     @Override
     public List<Remark> obstacles() {
-        return shown.stream().noneMatch(RetentionDecision::removes)
+        return !unfinished && shown.stream().noneMatch(RetentionDecision::removes)
                 ? List.of(
                         Remark.neutral(shown.isEmpty() ? "retention.noneOwn" : "retention.nothing"))
                 : List.of();

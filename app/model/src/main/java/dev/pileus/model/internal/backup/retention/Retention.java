@@ -58,16 +58,19 @@ public record Retention(
         return decide(Stream.concat(coming.stream(), stored).toList(), worth(), (_, _) -> true);
     }
 
+    /// Decides likewise on the backups that are there, and fails as [#decide] would if the results
+    /// of tests cannot be read.
+    List<RetentionDecision> forecast() {
+        var backups = store.exists() ? read() : List.<StoredBackup>of();
+        return decide(backups, requireWorth(), (_, _) -> true);
+    }
+
     /// Decides after verifying the copies that would remain. Changes nothing.
     public List<RetentionDecision> decide(Listener listener) {
         var backups = read();
-        var worth = worth();
-        if (worth.unread().isPresent()) {
-            throw new FailedException(worth.unread().get());
-        }
         return decide(
                 backups,
-                worth,
+                requireWorth(),
                 (backup, item) -> {
                     var what = Phrase.of("retention.verifying", backup.id(), item.label());
                     return BackupVerifier.verify(
@@ -77,6 +80,14 @@ public record Retention(
                                             listener.verifying(what, (double) bytes / item.bytes()))
                             .isEmpty();
                 });
+    }
+
+    private BackupWorth requireWorth() {
+        var worth = worth();
+        if (worth.unread().isPresent()) {
+            throw new FailedException(worth.unread().get());
+        }
+        return worth;
     }
 
     private BackupWorth worth() {

@@ -29,14 +29,18 @@ public final class BackupDeletion {
         DurableFiles.syncName(retired);
     }
 
+    static boolean isRetired(Path entry) {
+        return RETIRED.matcher(String.valueOf(entry.getFileName())).matches()
+                && Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS);
+    }
+
     /// Deletes all retired backups, also those of a killed run. Returns the folders that stay
     /// because of foreign files.
     static List<Path> sweep(Path folder) throws IOException {
         var left = new ArrayList<Path>();
         try (var entries = Files.list(folder.toRealPath())) {
             for (var entry : entries.toList()) {
-                if (RETIRED.matcher(String.valueOf(entry.getFileName())).matches()
-                        && Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+                if (isRetired(entry)) {
                     var files = ownFiles(entry);
                     for (var file : files) {
                         delete(entry, entry.resolve(file));

@@ -194,6 +194,11 @@ public record BackupFolder(Path path) implements BackupStore {
     }
 
     @Override
+    public boolean isSweepDue() {
+        return entries(path).stream().anyMatch(BackupDeletion::isRetired);
+    }
+
+    @Override
     public List<Remark> sweep() throws IOException {
         ThinnedDraft.discardAll(this);
         return BackupDeletion.sweep(path).stream()

@@ -91,6 +91,9 @@ public interface BackupStore {
             List<String> deleted, Map<String, Set<String>> thinned, Consumer<Remark> problems)
             throws IOException;
 
+    /// Returns whether a [#remove] has not been followed by a whole [#sweep].
+    boolean isSweepDue();
+
     /// Frees the room of what was removed, also by a killed run, and returns what users should know
     /// of that. The caller holds the [#lock].
     List<Remark> sweep() throws IOException;
