@@ -1,0 +1,75 @@
+package dev.pileus.model.internal.backup.retention;
+
+import dev.pileus.model.internal.backup.store.BackupDeletion;
+import dev.pileus.model.internal.backup.store.BackupFolder;
+import dev.pileus.model.internal.backup.store.BackupManifest;
+import dev.pileus.model.internal.backup.store.ThinnedDraft;
+import dev.pileus.trust.files.DirectoryTree;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class FolderLastCopyTest extends LastCopyProperty {
+    @TempDir Path folder;
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    void noOrderOfStepsLosesALastCopy(long seed, @TempDir Path configuration) throws IOException {
+        check(seed, 60, configuration);
+    }
+
+    @Override
+    BackupFolder store() {
+        return new BackupFolder(folder);
+    }
+
+    @Override
+    Set<Archive> archives() throws IOException {
+        var pattern = Pattern.compile("(\\w{16})[^.]*/instances/default/(\\w+)\\.tar\\.gz");
+        try (var files = Files.walk(folder)) {
+            return files.map(file -> pattern.matcher(folder.relativize(file).toString()))
+                    .filter(Matcher::matches)
+                    .map(path -> new Archive(path.group(2), path.group(1)))
+                    .collect(Collectors.toSet());
+        }
+    }
+
+    /// Deletes a backup, its manifest, or its archives.
+    @Override
+    void deleteAsUser(Random random) throws IOException {
+        var names = store().names();
+        if (!names.isEmpty()) {
+            var part = List.of("", BackupManifest.FILE, "instances").get(random.nextInt(3));
+            DirectoryTree.delete(
+                    folder.resolve(names.get(random.nextInt(names.size()))).resolve(part));
+        }
+    }
+
+    /// Takes the first few of the steps of [BackupFolder#remove] for each backup.
+    @Override
+    void killPrune(Retention retention, Random random) throws IOException {
+        store().sweep();
+        for (var decision : retention.decide((_, _) -> {})) {
+            var name = decision.backup().name();
+            int steps = random.nextInt(3);
+            if (decision.isThinned()) {
+                var draft = ThinnedDraft.write(store(), name, decision.remainingFiles());
+                if (steps > 0) {
+                    draft.publish();
+                }
+            }
+            if (decision.removes() && steps > 1) {
+                BackupDeletion.retire(folder.resolve(name));
+            }
+        }
+    }
+}
