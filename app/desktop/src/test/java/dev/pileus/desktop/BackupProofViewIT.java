@@ -59,6 +59,7 @@ class BackupProofViewIT {
             runPlan(window, "did not pass its test");
             window.awaitSaid("started, check passed");
             window.awaitSaid("started, check failed");
+            window.awaitSaid("1 of 2 failed");
             inspect(window, "tested");
             assertThat(cluster.client("project", "list", "-f", "csv"))
                     .doesNotContain("pileus-test");

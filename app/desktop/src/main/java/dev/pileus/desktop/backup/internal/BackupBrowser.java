@@ -3,17 +3,16 @@ package dev.pileus.desktop.backup.internal;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.model.change.ErrorTexts;
-import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.backup.job.BackupJob;
 import dev.pileus.model.internal.backup.job.BackupWatch;
 import dev.pileus.model.internal.backup.location.BackupStores;
 import dev.pileus.model.internal.backup.proof.NewestCopy;
 import dev.pileus.model.internal.backup.store.BackupStore;
-import dev.pileus.model.internal.backup.store.BackupSummary;
 import dev.pileus.model.internal.backup.store.StoredBackup;
-import dev.pileus.model.internal.backup.worth.ProofResult;
-import dev.pileus.model.internal.backup.worth.ProofResults;
+import dev.pileus.model.internal.backup.worth.BackupSummary;
+import dev.pileus.model.internal.backup.worth.BackupWorth;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -57,7 +56,11 @@ final class BackupBrowser {
         record Listed(List<BackupSummary> backups, List<NewestCopy> copies, Optional<Phrase> unread)
                 implements Shown {}
 
-        record Opened(StoredBackup backup, BackupSummary summary) implements Shown {}
+        /// One backup.
+        ///
+        /// @param failedTests the cautions of [BackupWorth#cautions]
+        record Opened(StoredBackup backup, BackupSummary summary, List<Remark> failedTests)
+                implements Shown {}
     }
 
     BackupBrowser(ClusterContext context, BackupJob job) {
@@ -170,30 +173,31 @@ final class BackupBrowser {
                                 || (one.store().exists()
                                         && one.store().names().contains(one.name())))
                 .map(one -> StoredBackup.read(one.store(), one.name()))
-                .<Shown>map(backup -> new Shown.Opened(backup, summary(backup)))
+                .map(this::opened)
                 .orElseGet(() -> listed(source));
     }
 
+    private Shown opened(StoredBackup backup) {
+        var worth = BackupWorth.read(configuration, backup.store());
+        return new Shown.Opened(
+                backup, summary(backup, worth), worth.cautions(backup, backup.items()));
+    }
+
     private Shown listed(BackupStore source) {
-        List<ProofResult> results = List.of();
-        Optional<Phrase> unread = Optional.empty();
-        try {
-            var tested = source.single().map(StoredBackup::store).orElse(source);
-            results = ProofResults.of(configuration, tested).read();
-        } catch (FailedException e) {
-            unread = Optional.of(e.words());
-        }
-        var copies = new NewestCopy.Collector(results);
+        var backups = backups(source);
+        var worth =
+                BackupWorth.read(
+                        configuration, source.single().map(StoredBackup::store).orElse(source));
+        var copies = new NewestCopy.Collector(worth.results());
         var summaries = new ArrayList<BackupSummary>();
-        backups(source)
-                .forEach(backup -> {
-                    summaries.add(summary(backup));
-                    if (summaries.getLast().state() != StoredBackup.State.DAMAGED
-                            && !backup.isFuture(time.instant())) {
-                        copies.add(backup);
-                    }
-                });
-        return new Shown.Listed(summaries, copies.copies(), unread);
+        backups.forEach(backup -> {
+            summaries.add(summary(backup, worth));
+            if (summaries.getLast().state() != StoredBackup.State.DAMAGED
+                    && !backup.isFuture(time.instant())) {
+                copies.add(backup);
+            }
+        });
+        return new Shown.Listed(summaries, copies.copies(), worth.unread());
     }
 
     /// Also accepts the folder of a single backup, which may be all that was carried off site.
@@ -201,7 +205,7 @@ final class BackupBrowser {
         return Stream.concat(source.single().stream(), source.stream());
     }
 
-    private BackupSummary summary(StoredBackup backup) {
-        return BackupSummary.of(backup, damage.getOrDefault(backup.location(), List.of()));
+    private BackupSummary summary(StoredBackup backup, BackupWorth worth) {
+        return BackupSummary.of(backup, damage.getOrDefault(backup.location(), List.of()), worth);
     }
 }

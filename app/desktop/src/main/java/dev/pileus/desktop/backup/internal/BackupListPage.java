@@ -9,8 +9,8 @@ import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.views.PlainTable;
 import dev.pileus.model.internal.backup.job.BackupSetup;
 import dev.pileus.model.internal.backup.job.BackupStatus;
-import dev.pileus.model.internal.backup.store.BackupSummary;
 import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.internal.backup.worth.BackupSummary;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -124,6 +124,8 @@ final class BackupListPage {
                 Column.word("created", one -> new Phrase.FullMoment(one.startedAt()), _ -> ""),
                 Column.<BackupSummary>word("status", one -> one.state().words(), _ -> "")
                         .dotted(BackupSummary::tone),
+                Column.<BackupSummary>word("test", backup -> backup.test().words(), _ -> "")
+                        .dotted(backup -> backup.test().tone()),
                 Column.of("cluster", BackupSummary::cluster),
                 Column.bytes("size", BackupSummary::bytes),
                 Column.word("description", BackupListPage::description, _ -> ""));

@@ -7,21 +7,23 @@ import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.views.PlainTable;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupManifest;
-import dev.pileus.model.internal.backup.store.BackupSummary;
 import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.internal.backup.worth.BackupSummary;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.VBox;
 
 /// Draws one backup: its state, what it lacks, and its archives.
-record BackupPage(StoredBackup backup, BackupSummary summary, Messages messages) {
+record BackupPage(
+        StoredBackup backup, BackupSummary summary, List<Remark> failedTests, Messages messages) {
     private static final int MOST_REMARKS = 200;
 
     Node open(BackupBrowser browser, BackupVerification verification, BackupActions actions) {
@@ -39,8 +41,9 @@ record BackupPage(StoredBackup backup, BackupSummary summary, Messages messages)
                         state,
                         Widgets.gap());
         var page = new VBox(12, heading);
-        if (!summary.remarks().isEmpty()) {
-            page.getChildren().add(remarks(summary.remarks(), messages));
+        var remarks = Stream.concat(failedTests.stream(), summary.remarks().stream()).toList();
+        if (!remarks.isEmpty()) {
+            page.getChildren().add(remarks(remarks, messages));
         }
         backup.manifest()
                 .ifPresent(manifest -> {

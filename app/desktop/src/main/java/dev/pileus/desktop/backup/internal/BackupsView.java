@@ -84,8 +84,13 @@ public final class BackupsView {
                 browser.shown(),
                 now -> {
                     var node =
-                            now instanceof BackupBrowser.Shown.Opened(var backup, var summary)
-                                    ? new BackupPage(backup, summary, messages)
+                            now
+                                            instanceof
+                                            BackupBrowser.Shown.Opened(
+                                                    var backup,
+                                                    var summary,
+                                                    var failedTests)
+                                    ? new BackupPage(backup, summary, failedTests, messages)
                                             .open(browser, verification, actions)
                                     : list.show(now);
                     if (!page.getChildren().contains(node)) {

@@ -10,7 +10,7 @@ import dev.pileus.model.internal.backup.proof.BackupProof;
 import dev.pileus.model.internal.backup.proof.ProofRequest;
 import dev.pileus.model.internal.backup.restore.BackupLocation;
 import dev.pileus.model.internal.backup.store.BackupScope;
-import dev.pileus.model.internal.backup.store.BackupSummary;
+import dev.pileus.model.internal.backup.worth.BackupSummary;
 import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.text.Phrase;
 import java.util.List;

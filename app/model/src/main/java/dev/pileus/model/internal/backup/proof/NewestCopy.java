@@ -53,7 +53,15 @@ public record NewestCopy(StoredBackup backup, BackupItem item, List<ProofResult>
     }
 
     public Tone testTone() {
-        return tests.isEmpty() ? Tone.NEUTRAL : tests.getFirst().verdict().tone();
+        return tests.isEmpty() ? Tone.NEUTRAL : shownTest().verdict().tone();
+    }
+
+    /// Returns the last test of this copy, or else that of any other.
+    private ProofResult shownTest() {
+        return tests.stream()
+                .filter(test -> test.backupAt().equals(backup.startedAt()))
+                .findFirst()
+                .orElseGet(tests::getFirst);
     }
 
     /// Describes the last test. Names its backup if that is another one, or after a failure when
@@ -62,7 +70,7 @@ public record NewestCopy(StoredBackup backup, BackupItem item, List<ProofResult>
         if (tests.isEmpty()) {
             return Phrase.of("proof.never");
         }
-        var last = tests.getFirst();
+        var last = shownTest();
         var text = Phrase.of("proof.last", new Phrase.Day(last.testedAt()), last.verdict().words());
         if (!last.verdict().isProven()) {
             return tests.stream()

@@ -70,6 +70,16 @@ class ProofResultsTest {
     }
 
     @Test
+    void aLaterTestOfAnOlderCopyDoesNotHideAFailure() {
+        var newest = backup(2, "one");
+        var instance = Tested.of(newest, newest.items().getFirst());
+        results().add(new ProofResult(instance, day(2), day(3), Verdict.CHECK_FAILED), _ -> true);
+        add(4, Verdict.PASSED);
+
+        assertThat(shown(newest)).startsWith("2026-11-03: started, check failed");
+    }
+
+    @Test
     void aRecreatedInstanceInheritsNoResult() {
         add(2, Verdict.PASSED);
 

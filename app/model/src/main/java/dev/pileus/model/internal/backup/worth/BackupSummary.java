@@ -1,5 +1,11 @@
-package dev.pileus.model.internal.backup.store;
+package dev.pileus.model.internal.backup.worth;
 
+import dev.pileus.model.internal.backup.store.BackupManifest;
+import dev.pileus.model.internal.backup.store.BackupOmission;
+import dev.pileus.model.internal.backup.store.BackupScope;
+import dev.pileus.model.internal.backup.store.BackupStore;
+import dev.pileus.model.internal.backup.store.Capture;
+import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -24,6 +30,7 @@ public record BackupSummary(
         Optional<BackupScope> scope,
         int archives,
         long bytes,
+        BackupWorth.Rating test,
         List<Remark> remarks) {
 
     public BackupSummary {
@@ -33,7 +40,7 @@ public record BackupSummary(
     /// Summarizes a backup.
     ///
     /// @param damage what a verification has found, which a read-only folder cannot record
-    public static BackupSummary of(StoredBackup backup, List<Phrase> damage) {
+    public static BackupSummary of(StoredBackup backup, List<Phrase> damage, BackupWorth worth) {
         var manifest = backup.manifest();
         var problems =
                 backup.state() == StoredBackup.State.PARTIAL
@@ -55,6 +62,7 @@ public record BackupSummary(
                 manifest.map(BackupManifest::scope),
                 backup.items().size(),
                 manifest.map(BackupManifest::bytes).orElse(0L),
+                worth.rating(backup),
                 Stream.of(problems, omissions, Capture.remarks(backup.items()).stream())
                         .flatMap(some -> some)
                         .toList());
@@ -62,7 +70,7 @@ public record BackupSummary(
 
     public Tone tone() {
         return switch (state) {
-            case COMPLETE -> Tone.OK;
+            case COMPLETE -> test.tone() == Tone.DANGER ? Tone.CAUTION : Tone.OK;
             case INCOMPLETE, ORPHANED -> Tone.CAUTION;
             case DAMAGED -> Tone.DANGER;
             case THINNED, PARTIAL, NEWER -> Tone.NEUTRAL;
