@@ -36,13 +36,13 @@ class ProofResultsTest {
         assertThat(shown(FIRST)).isEqualTo("Never");
         add(2, Verdict.STARTED);
         add(3, Verdict.PASSED);
-        assertThat(shown(FIRST)).isEqualTo("2026-11-03: started, check passed");
-        assertThat(shown(backup(4, "one"))).endsWith("check passed (other copy)");
+        assertThat(shown(FIRST)).isEqualTo("started, check passed · 2026-11-03");
+        assertThat(shown(backup(4, "one"))).endsWith("check passed · 2026-11-03 (other copy)");
 
         add(5, Verdict.NOT_RUNNING);
         add(6, Verdict.CHECK_FAILED);
         assertThat(shown(FIRST))
-                .isEqualTo("2026-11-06: started, check failed · last proven 2026-11-03");
+                .isEqualTo("started, check failed · 2026-11-06 · last proven 2026-11-03");
         assertThat(results().read()).hasSize(2);
     }
 
@@ -76,7 +76,7 @@ class ProofResultsTest {
         results().add(new ProofResult(instance, day(2), day(3), Verdict.CHECK_FAILED), _ -> true);
         add(4, Verdict.PASSED);
 
-        assertThat(shown(newest)).startsWith("2026-11-03: started, check failed");
+        assertThat(shown(newest)).startsWith("started, check failed · 2026-11-03");
     }
 
     @Test
@@ -91,7 +91,7 @@ class ProofResultsTest {
         add(30, Verdict.PASSED);
         add(2, Verdict.CHECK_FAILED);
 
-        assertThat(shown(FIRST)).isEqualTo("2026-11-02: started, check failed");
+        assertThat(shown(FIRST)).isEqualTo("started, check failed · 2026-11-02");
     }
 
     @Test
