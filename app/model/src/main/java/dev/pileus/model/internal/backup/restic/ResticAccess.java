@@ -41,7 +41,11 @@ public final class ResticAccess {
                     "RESTIC_(PASSWORD_COMMAND|KEY_HINT|COMPRESSION|PACK_SIZE|REST_USERNAME)|AWS_(PROFILE|(DEFAULT_)?REGION)|GOOGLE_PROJECT_ID|AZURE_ACCOUNT_NAME");
     private static final Pattern SECRETS =
             Pattern.compile(".*(PASS|PASSWORD|SECRET|KEY|TOKEN|SAS)");
-    private static final Map<Path, Map<String, String>> CHOSEN = new ConcurrentHashMap<>();
+    /// Matches the variables of the user's other restic jobs. A host hides our snapshots from
+/// listings, and a second repository makes `init` fail. Windows ignores the case of names.
+private static final Pattern OF_OTHER_JOBS = Pattern.compile("RESTIC_(HOST|FROM_.+|REPOSITORY(_FILE)?2)", Pattern.CASE_INSENSITIVE);
+
+private static final Map<Path, Map<String, String>> CHOSEN = new ConcurrentHashMap<>();
 
     private final ResticLocation location;
     private final Path workspace;
@@ -132,6 +136,7 @@ public final class ResticAccess {
         overlay(all, choice());
         all.put(REPOSITORY, location.withPassword(all));
         all.remove(REPOSITORY_FILE);
+all.keySet().removeIf(OF_OTHER_JOBS.asMatchPredicate());
         // Keeps ssh from asking on the terminal, once for each archive.
         all.putIfAbsent("SSH_ASKPASS", "false");
         all.putIfAbsent("SSH_ASKPASS_REQUIRE", "force");

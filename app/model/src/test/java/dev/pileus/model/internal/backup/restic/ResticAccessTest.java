@@ -118,6 +118,24 @@ class ResticAccessTest {
     }
 
     @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "RESTIC_HOST",
+                "Restic_Host",
+                "RESTIC_FROM_REPOSITORY",
+                "RESTIC_FROM_REPOSITORY_FILE",
+                "RESTIC_REPOSITORY2",
+                "RESTIC_REPOSITORY_FILE2"
+            })
+    void withholdsTheVariablesOfOtherJobs(String name) {
+        var environment = Map.of(name, "other", "RESTIC_COMPRESSION", "max");
+
+        assertThat(store("restic:/r", environment).access().variables())
+                .doesNotContainKey(name)
+                .containsEntry("RESTIC_COMPRESSION", "max");
+    }
+
+    @ParameterizedTest
     @CsvSource({"'', missing", "0.13.1, old", "0.14.0, noPassword"})
     void namesWhatIsMissingBeforeAnyAccess(String version, String reason) throws IOException {
         var bin = Files.createDirectory(directory.resolve("bin"));
