@@ -11,6 +11,10 @@ import java.util.regex.Pattern;
 final class Isolation {
     static final String PRIVILEGED = "security.privileged";
 
+    /// LXD's `instances.migration.stateful`, which MicroCloud sets, adds this key to the expanded
+    /// keys of every instance that lacks it.
+    private static final String STATEFUL = "migration.stateful";
+
     /// Matches the keys that concern only the guest and its files.
     private static final Pattern KEYS =
             Pattern.compile(
@@ -49,6 +53,10 @@ final class Isolation {
                         !isHarmless(one.getKey(), one.getValue())
                                 && !(privileged && one.getKey().equals(PRIVILEGED)));
         config.put("boot.autostart", "false");
+        if (source.isVirtualMachine()) {
+            // With this key on, LXD refuses a TPM, file system volumes and volumes of local pools.
+            config.put(STATEFUL, "false");
+        }
         return config;
     }
 
@@ -91,6 +99,7 @@ final class Isolation {
         var settings = new TreeMap<>(config);
         settings.entrySet()
                 .removeIf(one -> one.getKey().startsWith("volatile.") || one.getValue().isEmpty());
+        settings.remove(STATEFUL);
         return settings;
     }
 }

@@ -2,6 +2,8 @@ package dev.pileus.model.internal.backup.proof;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.api.Instance;
+import dev.pileus.api.Json;
 import dev.pileus.model.plan.Guest;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -62,5 +64,33 @@ class IsolationTest {
                 .doesNotContainKeys("host", "rbd", "eth0", "port", "gpu", "tty")
                 .containsEntry(
                         "data", Map.of("type", "disk", "pool", "p", "source", "v", "path", "/v"));
+    }
+
+    @Test
+    void holdsWhereTheServerMakesAllInstancesStateful() {
+        var wanted = instance("container", Map.of());
+
+        assertThat(
+                        Isolation.holds(
+                                wanted,
+                                instance("container", Map.of("migration.stateful", "true"))))
+                .isTrue();
+        assertThat(Isolation.holds(wanted, instance("container", Map.of("raw.lxc", "x"))))
+                .isFalse();
+    }
+
+    @Test
+    void turnsStatefulMigrationOffForVirtualMachines() {
+        var inherited = Map.of("migration.stateful", "true");
+
+        assertThat(Isolation.config(instance("virtual-machine", inherited), false))
+                .containsEntry("migration.stateful", "false");
+        assertThat(Isolation.config(instance("container", inherited), false))
+                .doesNotContainKey("migration.stateful");
+    }
+
+    private static Instance instance(String type, Map<String, String> inherited) {
+        return Json.mapper()
+                .convertValue(Map.of("type", type, "expanded_config", inherited), Instance.class);
     }
 }
