@@ -2,8 +2,10 @@ package dev.pileus.model.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSource;
 import dev.pileus.api.Json;
+import dev.pileus.api.Profile;
 import dev.pileus.api.StatusCode;
 import dev.pileus.client.ServerCalls.Permission;
 import dev.pileus.model.change.PlannedChange;
@@ -36,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.node.ObjectNode;
 
 class CopyRequestTest {
     private static final InstanceKey WEB = new InstanceKey("default", "web");
@@ -168,6 +171,42 @@ class CopyRequestTest {
             PlanFormat.save(saved, file);
             assertThat(PlanFormat.open(file)).isEqualTo(saved);
         }
+    }
+
+    @Test
+    void warnsOfStatefulMigrationOnlyIfAProfileHasSetIt() {
+        assertThat(cautionsOfStatefulMove(Map.of())).doesNotContain("migration.stateful");
+        assertThat(cautionsOfStatefulMove(Map.of("migration.stateful", "true")))
+                .contains("migration.stateful");
+    }
+
+    private static String cautionsOfStatefulMove(Map<String, String> profileKeys) {
+        var definitions = Json.mapper().readValue(DEFINITIONS, ObjectNode.class);
+        var profiles =
+                List.of(
+                        new Profile("default", "", profileKeys, Map.of(), List.of(), "default"),
+                        new Profile("default", "", Map.of(), Map.of(), List.of(), "shop"));
+        definitions.set("profiles", Json.mapper().valueToTree(profiles));
+        ObjectNode inheriting =
+                Json.mapper().valueToTree(RUNNING.with("migration.stateful", "true").instance());
+        inheriting.putObject("config");
+        inheriting.putArray("profiles").add("default");
+        var base = scene(RUNNING).image();
+        var image =
+                new ClusterImage(
+                        base.takenAt(),
+                        base.link(),
+                        base.server(),
+                        base.cluster(),
+                        base.members(),
+                        base.groups(),
+                        List.of(Json.mapper().treeToValue(inheriting, Instance.class)),
+                        base.operations(),
+                        base.warnings(),
+                        base.certificates(),
+                        base.unread(),
+                        Json.mapper().treeToValue(definitions, ClusterDefinitions.class));
+        return LiveRequests.said(Planner.plan(TO_PROJECT, PlanFacts.of(image, "")).cautions());
     }
 
     private static Stream<String> commands(CopyRequest request, Guest guest) {

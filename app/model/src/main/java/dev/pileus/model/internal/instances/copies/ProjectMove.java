@@ -81,7 +81,7 @@ public record ProjectMove(String project, MoveLosses losses) implements DiskOper
     private void compareProfiles(CopyDraft draft, Instance instance) {
         var definitions = draft.cluster.definitions();
         var home = definitions.home(project, "features.profiles");
-        var config = new HashMap<String, String>();
+        var config = new HashMap<>(keysOfServer(draft.cluster, instance));
         var devices = new HashMap<String, Map<String, String>>();
         var missing = new ArrayList<String>();
         for (var name : instance.profiles()) {
@@ -113,6 +113,20 @@ public record ProjectMove(String project, MoveLosses losses) implements DiskOper
                                         .filter(key -> !key.startsWith("volatile.")))
                         .toList(),
                 "copies.project.differs");
+    }
+
+    /// Returns what an instance inherits in every project from LXD's
+    /// `instances.migration.stateful`. Decides by the profiles, since restricted clients cannot
+    /// read that server key.
+    private static Map<String, String> keysOfServer(ClusterImage cluster, Instance instance) {
+        var key = "migration.stateful";
+        var home = cluster.definitions().home(instance.project(), "features.profiles");
+        boolean ofProfile =
+                instance.profiles().stream()
+                        .flatMap(name -> cluster.definitions().profile(home, name).stream())
+                        .anyMatch(profile -> profile.config().containsKey(key));
+        var value = instance.expandedConfig().get(key);
+        return ofProfile || value == null ? Map.of() : Map.of(key, value);
     }
 
     private static <V> Stream<String> differences(Map<String, V> before, Map<String, V> after) {
