@@ -145,6 +145,11 @@ final class StepExecutor {
         } catch (UnknownResultException open) {
             var words = List.of(open.finding(), ErrorTexts.of(open.failure()));
             unknown(step, open.failure(), new Phrase.Joined(" ", words));
+        } catch (RuntimeException unexpected) {
+            if (!plan.goesOnAfterFailure(step)) {
+                throw unexpected;
+            }
+            failed(step, unexpected, Optional.empty(), ErrorTexts.of(unexpected));
         }
     }
 

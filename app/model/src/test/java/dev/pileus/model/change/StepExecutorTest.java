@@ -55,12 +55,44 @@ class StepExecutorTest {
         }
     }
 
+    @Test
+    void anUnexpectedExceptionFailsOnlyItsStepIfTheOthersAreIndependent() {
+        var nothing = Phrase.verbatim("");
+        var broken =
+                new StepPlan.Step(
+                        "a",
+                        nothing,
+                        nothing,
+                        "",
+                        _ -> {
+                            throw new IllegalArgumentException("odd name");
+                        });
+        try (var server = ServerClient.open(ClientSettings.unix(Path.of("/nowhere")))) {
+            var outcome =
+                    new PlanRunner(server, () -> ConnectionMark.NONE)
+                            .run(
+                                    new Sample(List.of(broken, step("b")), true),
+                                    Consent.NONE,
+                                    new Stopped());
+
+            assertThat(done).containsExactly("b");
+            assertThat(outcome.isDone()).isFalse();
+            assertThat(outcome.remarks().getFirst().detail())
+                    .isEqualTo(Phrase.verbatim("odd name"));
+        }
+    }
+
     private StepPlan.Step step(String name) {
         var nothing = Phrase.verbatim("");
         return new StepPlan.Step(name, nothing, nothing, "", _ -> done.add(name));
     }
 
-    private record Sample(List<StepPlan.Step> steps) implements StepPlan {
+    private record Sample(List<StepPlan.Step> steps, boolean goesOnAfterFailure)
+            implements StepPlan {
+        Sample(List<StepPlan.Step> steps) {
+            this(steps, false);
+        }
+
         @Override
         public String key() {
             return "sample.";

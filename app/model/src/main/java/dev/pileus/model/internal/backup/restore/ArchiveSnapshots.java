@@ -1,9 +1,7 @@
 package dev.pileus.model.internal.backup.restore;
 
-import dev.pileus.api.yaml.YamlException;
 import dev.pileus.api.yaml.YamlNode;
 import dev.pileus.api.yaml.YamlReader;
-import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.backup.store.StoreException;
 import dev.pileus.model.internal.exports.ArchiveConversion;
 import dev.pileus.model.internal.exports.ArchiveSource;
@@ -38,7 +36,7 @@ record ArchiveSnapshots(int count, List<String> expired, boolean expiring, boole
             return Optional.of(of(YamlReader.read(ArchiveConversion.index(file)), now));
         } catch (StoreException unreachable) {
             throw unreachable;
-        } catch (IOException | FailedException | YamlException unreadable) {
+        } catch (IOException | RuntimeException unreadable) {
             return Optional.empty();
         }
     }
