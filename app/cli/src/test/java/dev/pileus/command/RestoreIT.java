@@ -1,5 +1,10 @@
 package dev.pileus.command;
 
+import dev.pileus.api.StorageVolume;
+import java.util.stream.Stream;
+import java.util.Map;
+import dev.pileus.client.ClientSettings;
+import dev.pileus.client.ServerClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.MemberStatus;
@@ -31,7 +36,7 @@ class RestoreIT {
     @RealIncus
     void restoresIntoTheSameIncus() throws IOException {
         try (var cluster = IncusCluster.start(ClusterOptions.size(1))) {
-            sameCluster(cluster, "xz");
+            sameCluster(cluster, "xz"); restoresOddNames(cluster, List.of("データ", "a\033[Db"));
         }
     }
 
@@ -39,7 +44,7 @@ class RestoreIT {
     @RealLxd
     void restoresIntoTheSameLxd() throws IOException {
         try (var cluster = LxdCluster.start(ClusterOptions.size(1))) {
-            sameCluster(cluster, "none");
+            sameCluster(cluster, "none"); restoresOddNames(cluster, List.of("データ", "a\033[Db", "wide\u3000"));
         }
     }
 
@@ -123,7 +128,26 @@ class RestoreIT {
         assertThat(BackupVerifier.verify(backup, _ -> {})).isEmpty();
     }
 
-    private static void flipByte(Path file) throws IOException {
+    private void restoresOddNames(RealCluster cluster, List<String> names) throws IOException {
+var site = new RestoreSite(cluster, "m1", Files.createDirectory(directory.resolve("odd")));
+site.client("project create odd");
+var volumes = List.of("storage-pools", "default", "volumes", "custom");
+try (var server = ServerClient.open(ClientSettings.unix(cluster.socket("m1")))) {
+for (var name : names) {
+server.collections().create(volumes, "odd", Map.of("name", name));
+}
+site.backUp("--project odd");
+for (var name : names) {
+server.collections().delete(Stream.concat(volumes.stream(), Stream.of(name)).toList(), "odd");
+}
+
+assertThat(site.restore(0, "--project odd --yes")).doesNotContain("\033");
+
+assertThat(server.volumes().list("odd", "default")).map(StorageVolume::name).containsExactlyInAnyOrderElementsOf(names);
+}
+}
+
+private static void flipByte(Path file) throws IOException {
         var bytes = Files.readAllBytes(file);
         bytes[bytes.length / 2] ^= 1;
         Files.write(file, bytes);

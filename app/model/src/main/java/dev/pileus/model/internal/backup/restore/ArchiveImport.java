@@ -113,6 +113,14 @@ public sealed interface ArchiveImport extends ProgressTask {
                         project, target.pool(), target.member(), file, target.name(), sent);
             }
             var archive = new ArchiveRewrite(ConfigRewrite.NONE, Set.of(), time.instant());
+            if (!target.nameFitsHeader()) {
+                return calls.importVolume(
+                        project,
+                        target.pool(),
+                        target.member(),
+                        "",
+                        archive.renamingWriter(file, target.name(), sent));
+            }
             return calls.importVolume(
                     project,
                     target.pool(),

@@ -52,6 +52,19 @@ record ArchiveRewrite(
         };
     }
 
+    /// Returns the writer of a volume's archive whose index has the given name. Servers use that
+    /// name if the request has none.
+    BackupCalls.ArchiveWriter renamingWriter(
+            ArchiveSource file, String name, LongConsumer progress) {
+        return ArchiveConversion.writer(file, progress, text -> renamed(edit(text), name));
+    }
+
+    private static String renamed(String index, String name) {
+        var fields = new LinkedHashMap<String, Object>(YamlReader.read(index).entries());
+        fields.put("name", name);
+        return YamlWriter.write(fields);
+    }
+
     /// Decides by the index, which is the first entry and repeats the configuration.
     private boolean changes(ArchiveSource file) {
         var unchanged = new ArchiveRewrite(ConfigRewrite.NONE, Set.of(), now);

@@ -50,4 +50,10 @@ public record ImportTarget(String project, String name, String pool, String memb
     Optional<Instance> findInstance(ServerApi server) {
         return Reads.ifFound(() -> server.instances().get(project, name).value());
     }
+
+    /// Returns whether the name survives in an HTTP header, which takes no control character and
+    /// loses the white space at its ends. Other characters are sent as UTF-8.
+    boolean nameFitsHeader() {
+        return !name.matches("(?s)\\p{Z}.*|.*\\p{Cc}.*|.*\\p{Z}");
+    }
 }

@@ -196,6 +196,9 @@ public final class TargetCheck {
         if (!source.hasFiles() && !image.capabilities().hasBlockVolumes()) {
             found.add(Remark.danger("restore.check.block"));
         }
+        if (source.contentType().equals(StorageVolume.ISO) && !target.nameFitsHeader()) {
+            found.add(Remark.danger("restore.check.isoName"));
+        }
         found.addAll(Planner.refusals(target.creating(volume), image));
         var need = need(target, !source.hasFiles(), bytes, content);
         checkPlace(target, need, found);

@@ -312,6 +312,14 @@ class RestorePlannerTest {
         assertThat(omitted()).isEmpty();
     }
 
+    @Test
+    void leavesOutOnlyAnIsoVolumeWhoseNameNoHeaderCarries() {
+        backup.volume("disc\033", "m1", "iso").volume("disc ", "m1", "iso").volume("a\033b", "m1");
+
+        assertThat(targets()).map(ImportTarget::name).containsExactly("a\033b");
+        assertThat(omitted().lines()).hasSize(2).allMatch(line -> line.contains("another name"));
+    }
+
     private BackupRestorePlan plan() {
         var base = scene.image();
         ObjectNode server = Json.mapper().valueToTree(base.server());

@@ -95,6 +95,10 @@ public final class SampleBackup {
     }
 
     SampleBackup volume(String name, String member) {
+        return volume(name, member, "filesystem");
+    }
+
+    SampleBackup volume(String name, String member, String contentType) {
         var volume =
                 new StorageVolume(
                         Map.of(),
@@ -103,7 +107,7 @@ public final class SampleBackup {
                         "custom",
                         List.of(),
                         member,
-                        "filesystem",
+                        contentType,
                         "default",
                         Instant.EPOCH);
         items.add(
@@ -114,7 +118,7 @@ public final class SampleBackup {
                         "local",
                         member,
                         "",
-                        name,
+                        name.replaceAll("[^\\w-]", "_"),
                         bytes,
                         name,
                         false,
