@@ -1,13 +1,11 @@
 package dev.pileus.command;
 
-import dev.pileus.api.StorageVolume;
-import java.util.stream.Stream;
-import java.util.Map;
-import dev.pileus.client.ClientSettings;
-import dev.pileus.client.ServerClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.MemberStatus;
+import dev.pileus.api.StorageVolume;
+import dev.pileus.client.ClientSettings;
+import dev.pileus.client.ServerClient;
 import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.model.internal.backup.store.BackupVerifier;
 import dev.pileus.testkit.ClusterOptions;
@@ -22,6 +20,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,7 +36,9 @@ class RestoreIT {
     @RealIncus
     void restoresIntoTheSameIncus() throws IOException {
         try (var cluster = IncusCluster.start(ClusterOptions.size(1))) {
-            sameCluster(cluster, "xz"); restoresOddNames(cluster, List.of("データ", "a\033[Db"));
+            sameCluster(cluster, "xz");
+            goesOnWithoutTheVolumeOfAProfile(cluster);
+            restoresOddNames(cluster, List.of("aデータ1", "a\033[Db"));
         }
     }
 
@@ -44,7 +46,8 @@ class RestoreIT {
     @RealLxd
     void restoresIntoTheSameLxd() throws IOException {
         try (var cluster = LxdCluster.start(ClusterOptions.size(1))) {
-            sameCluster(cluster, "none"); restoresOddNames(cluster, List.of("データ", "a\033[Db", "wide\u3000"));
+            sameCluster(cluster, "none");
+            restoresOddNames(cluster, List.of("データ", "a\033[Db", "wide\u3000"));
         }
     }
 
@@ -129,25 +132,58 @@ class RestoreIT {
     }
 
     private void restoresOddNames(RealCluster cluster, List<String> names) throws IOException {
-var site = new RestoreSite(cluster, "m1", Files.createDirectory(directory.resolve("odd")));
-site.client("project create odd");
-var volumes = List.of("storage-pools", "default", "volumes", "custom");
-try (var server = ServerClient.open(ClientSettings.unix(cluster.socket("m1")))) {
-for (var name : names) {
-server.collections().create(volumes, "odd", Map.of("name", name));
-}
-site.backUp("--project odd");
-for (var name : names) {
-server.collections().delete(Stream.concat(volumes.stream(), Stream.of(name)).toList(), "odd");
-}
+        var site = new RestoreSite(cluster, "m1", Files.createDirectory(directory.resolve("odd")));
+        site.client("project create odd");
+        var volumes = List.of("storage-pools", "default", "volumes", "custom");
+        try (var server = ServerClient.open(ClientSettings.unix(cluster.socket("m1")))) {
+            for (var name : names) {
+                server.collections().create(volumes, "odd", Map.of("name", name));
+            }
+            site.backUp("--project odd");
+            for (var name : names) {
+                server.collections()
+                        .delete(Stream.concat(volumes.stream(), Stream.of(name)).toList(), "odd");
+            }
 
-assertThat(site.restore(0, "--project odd --yes")).doesNotContain("\033");
+            assertThat(site.restore(0, "--project odd --yes")).doesNotContain("\033");
 
-assertThat(server.volumes().list("odd", "default")).map(StorageVolume::name).containsExactlyInAnyOrderElementsOf(names);
-}
-}
+            assertThat(server.volumes().list("odd", "default"))
+                    .map(StorageVolume::name)
+                    .containsExactlyInAnyOrderElementsOf(names);
+        }
+    }
 
-private static void flipByte(Path file) throws IOException {
+    private void goesOnWithoutTheVolumeOfAProfile(RealCluster cluster) throws IOException {
+        var site = new RestoreSite(cluster, "m1", Files.createDirectory(directory.resolve("bad")));
+        site.client(
+                """
+                project create bad
+                storage volume create default shared --project bad
+                profile device add default data disk pool=default source=shared path=/data --project bad
+                init --empty user -s default --project bad
+                init --empty masked -s default --project bad
+                config device add masked data none --project bad
+                init --empty other --no-profiles -s default --project bad
+                """);
+        site.backUp("--project bad");
+        site.client(
+                """
+                delete user masked other --project bad
+                profile device remove default data --project bad
+                storage volume delete default shared --project bad
+                """);
+        var backup = new BackupFolder(site.folder()).list().getFirst();
+        var volume =
+                backup.items().stream().filter(item -> item.name().equals("shared")).findFirst();
+        flipByte(Path.of(backup.file(volume.orElseThrow()).name()));
+
+        assertThat(site.restore(1, "--project bad --yes")).contains("checksum", "It needs");
+
+        assertThat(site.client("list -f csv -c n --project bad").lines())
+                .containsExactly("masked", "other");
+    }
+
+    private static void flipByte(Path file) throws IOException {
         var bytes = Files.readAllBytes(file);
         bytes[bytes.length / 2] ^= 1;
         Files.write(file, bytes);

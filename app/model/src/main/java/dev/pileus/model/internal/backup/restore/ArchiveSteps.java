@@ -328,6 +328,7 @@ final class ArchiveSteps {
                                 item,
                                 upload,
                                 needs,
+                                draft.profilesWithVolumes(item, planned),
                                 survey.journal(),
                                 expected(item, target))));
         draft.count(ApiObject.of(item.kind(), target));

@@ -17,6 +17,7 @@ import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.DoubleConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,7 @@ record ArchiveTask(
         BackupItem item,
         ArchiveImport upload,
         List<ApiObject> volumes,
+        List<NeededProfile> profiles,
         RestoreJournal journal,
         List<Postcondition> postconditions)
         implements ProgressTask, Expecting {
@@ -41,6 +43,7 @@ record ArchiveTask(
                 requireRestored(
                         journal.find(volume, server),
                         Phrase.of("restore.item.needs", volume.title())));
+        profiles.forEach(profile -> profile.require(server));
         var object = ApiObject.of(item.kind(), upload.target());
         if (upload instanceof ArchiveImport.OfInstance instance
                 && journal.find(object, server)
@@ -88,6 +91,17 @@ record ArchiveTask(
         return other instanceof ArchiveTask task
                 && upload.equals(task.upload)
                 && volumes.equals(task.volumes);
+    }
+
+    /// A profile that an earlier step must have restored with its devices.
+    record NeededProfile(ApiObject profile, Set<String> devices) {
+        void require(ServerApi server) {
+            if (profile.find(server)
+                    .filter(found -> found.path("devices").propertyNames().containsAll(devices))
+                    .isEmpty()) {
+                throw new FailedException(Phrase.of("restore.item.needs", profile.title()));
+            }
+        }
     }
 
     /// Starts an instance, provided that it is the restored one.

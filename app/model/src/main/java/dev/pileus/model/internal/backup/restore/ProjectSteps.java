@@ -180,18 +180,18 @@ record ProjectSteps(TargetSurvey target, ConfigRewrite rewrite, RestoreDraft dra
                             isDefault ? Right.EDIT : Right.CREATE,
                             new Entity.Profile(home, profile.name())));
             if (isDefault) {
-                draft.add(
-                        Phase.PROFILES,
-                        object.title(),
+                draft.addProfile(
+                        object,
+                        wanted,
                         "restore.step.fill",
                         new DefinitionTask.Fill(
                                 object,
                                 Json.mapper().valueToTree(wanted.writable()),
                                 target.journal()));
             } else {
-                draft.add(
-                        Phase.PROFILES,
-                        object.title(),
+                draft.addProfile(
+                        object,
+                        wanted,
                         "restore.step.profile",
                         new DefinitionTask.Create(
                                 object,

@@ -1,19 +1,25 @@
 package dev.pileus.model.internal.backup.restore;
 
+import dev.pileus.api.Profile;
 import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.planning.Footprint;
+import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Collects the steps and remarks of a restore while it is planned.
 final class RestoreDraft {
@@ -50,6 +56,8 @@ final class RestoreDraft {
     private final Set<Phrase> statements = new LinkedHashSet<>();
     private final List<ApiObject> restored = new ArrayList<>();
     private final List<Footprint.Touch> touches = new ArrayList<>();
+    private final Set<Step> dispensable = new HashSet<>();
+    private final Map<ApiObject, ArchiveTask.NeededProfile> profilesWithVolumes = new HashMap<>();
 
     static Phrase some(List<String> names) {
         return Phrase.firstOf(names, NAMED, ", ");
@@ -61,6 +69,29 @@ final class RestoreDraft {
 
     void add(Phase phase, String subject, String actionKey, Task task) {
         add(phase, new Step(subject, Phrase.of(actionKey), Phrase.verbatim(""), "", task));
+    }
+
+    /// Adds the step of a profile. Newer versions of LXD refuse one whose volume is missing, so the
+    /// failure of such a profile stops only the instances that use it.
+    void addProfile(ApiObject object, Profile profile, String actionKey, Task task) {
+        var step = new Step(object.title(), Phrase.of(actionKey), Phrase.verbatim(""), "", task);
+        add(Phase.PROFILES, step);
+        if (DeviceReferences.of(profile.devices()).anyMatch(DeviceReferences::needsVolume)) {
+            dispensable.add(step);
+            profilesWithVolumes.put(
+                    object, new ArchiveTask.NeededProfile(object, profile.devices().keySet()));
+        }
+    }
+
+    /// Returns those profiles of an archived instance whose failure does not end the restore.
+    List<ArchiveTask.NeededProfile> profilesWithVolumes(
+            BackupItem item, ClusterDefinitions planned) {
+        var project = planned.home(item.project(), ProjectFeatures.PROFILES);
+        return Stream.ofNullable(item.instance())
+                .flatMap(instance -> instance.profiles().stream())
+                .map(name -> ApiObject.of("profiles", project, name))
+                .flatMap(profile -> Stream.ofNullable(profilesWithVolumes.get(profile)))
+                .toList();
     }
 
     /// Adds an obstacle, a caution or a note, by its tone.
@@ -117,6 +148,7 @@ final class RestoreDraft {
                 steps.entrySet().stream()
                         .filter(one -> one.getKey().isEssential())
                         .flatMap(one -> one.getValue().stream())
+                        .filter(step -> !dispensable.contains(step))
                         .collect(Collectors.toSet()),
                 List.copyOf(omitted),
                 List.copyOf(remarks),

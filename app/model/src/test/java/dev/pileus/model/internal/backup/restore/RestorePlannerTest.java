@@ -1,6 +1,7 @@
 package dev.pileus.model.internal.backup.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.api.Json;
 import dev.pileus.api.Network;
@@ -8,6 +9,8 @@ import dev.pileus.api.Profile;
 import dev.pileus.api.Project;
 import dev.pileus.api.Server;
 import dev.pileus.api.StoragePool;
+import dev.pileus.model.actions.Script;
+import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.internal.backup.store.BackupDefinitions.PerMember;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupOmission;
@@ -320,6 +323,26 @@ class RestorePlannerTest {
         assertThat(omitted().lines()).hasSize(2).allMatch(line -> line.contains("another name"));
     }
 
+    @Test
+    void aRefusedProfileWithAVolumeStopsOnlyItsUsers() throws Exception {
+        var disk = Map.of("type", "disk", "pool", "local", "source", "data", "path", "/data");
+        backup.profiles.add(
+                new Profile("default", "", Map.of(), Map.of("data", disk), List.of(), "default"));
+        backup.profiles.add(new Profile("plain", "", Map.of(), Map.of(), List.of(), "default"));
+        backup.volume("data", "m1").addInheriting(WEB).add(Guest.running("other").on("m1"));
+
+        var plan = plan();
+
+        assertThat(plan.essential()).map(Step::subject).containsExactly("plain");
+        assertThat(task(plan, "other").profiles()).isEmpty();
+        try (var script = Script.start();
+                var server = script.client()) {
+            script.answers("/1.0/profiles/default", "{\"devices\":{}}");
+            assertThatThrownBy(() -> task(plan, "web").run(server, _ -> {}))
+                    .hasMessageContaining("restore.item.needs");
+        }
+    }
+
     private BackupRestorePlan plan() {
         var base = scene.image();
         ObjectNode server = Json.mapper().valueToTree(base.server());
@@ -381,5 +404,10 @@ class RestorePlannerTest {
                 "Created",
                 List.of(),
                 "default");
+    }
+
+    private static ArchiveTask task(BackupRestorePlan plan, String subject) {
+        var found = plan.steps().stream().filter(step -> step.subject().equals(subject));
+        return (ArchiveTask) found.findFirst().orElseThrow().task();
     }
 }
