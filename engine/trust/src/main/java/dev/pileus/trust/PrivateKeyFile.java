@@ -134,15 +134,10 @@ final class PrivateKeyFile {
                         return key;
                     }
                     case PEMEncryptedKeyPair pair when passphrase != null -> {
-                        var cipher = new BcPEMDecryptorProvider(passphrase);
-                        return decrypt(file, () -> pair.decryptKeyPair(cipher).getPrivateKeyInfo());
+                        return decrypt(file, passphrase, secret -> traditionalKey(pair, secret));
                     }
                     case PKCS8EncryptedPrivateKeyInfo key when passphrase != null -> {
-                        var cipher =
-                                new JcePKCSPBEInputDecryptorProviderBuilder()
-                                        .setProvider(new BouncyCastleProvider())
-                                        .build(passphrase);
-                        return decrypt(file, () -> key.decryptPrivateKeyInfo(cipher));
+                        return decrypt(file, passphrase, secret -> pkcs8Key(key, secret));
                     }
                     default -> {
                         // Skips other PEM blocks, such as the curve parameters that OpenSSL writes
@@ -165,29 +160,50 @@ final class PrivateKeyFile {
             if (passphrase == null) {
                 throw new IdentityException.PassphraseProtected(file);
             }
-            var secret = Strings.toUTF8ByteArray(passphrase);
             return decrypt(
                     file,
-                    () ->
+                    passphrase,
+                    secret ->
                             PrivateKeyInfoFactory.createPrivateKeyInfo(
-                                    OpenSSHPrivateKeyUtil.parsePrivateKeyBlob(blob, secret)));
+                                    OpenSSHPrivateKeyUtil.parsePrivateKeyBlob(
+                                            blob, Strings.toUTF8ByteArray(secret))));
         }
+    }
+
+    private static PrivateKeyInfo traditionalKey(PEMEncryptedKeyPair pair, char[] passphrase)
+            throws IOException {
+        return pair.decryptKeyPair(new BcPEMDecryptorProvider(passphrase)).getPrivateKeyInfo();
+    }
+
+    private static PrivateKeyInfo pkcs8Key(PKCS8EncryptedPrivateKeyInfo key, char[] passphrase)
+            throws PKCSException {
+        return key.decryptPrivateKeyInfo(
+                new JcePKCSPBEInputDecryptorProviderBuilder()
+                        .setProvider(new BouncyCastleProvider())
+                        .build(passphrase));
     }
 
     /// Decrypts a private key, and reports every failure as a wrong passphrase, since a wrong one
     /// decrypts to arbitrary bytes.
-    private static PrivateKeyInfo decrypt(Path file, Decryption decryption)
+    ///
+    /// For traditional PEM and PBES1, Bouncy Castle takes only the low byte of each character. A
+    /// second attempt therefore passes the UTF-8 bytes as characters.
+    private static PrivateKeyInfo decrypt(Path file, char[] passphrase, Decryption decryption)
             throws IdentityException {
         try {
-            return decryption.run();
-        } catch (IOException | PKCSException | RuntimeException e) {
-            throw new IdentityException.WrongPassphrase(file, e);
+            return decryption.run(passphrase);
+        } catch (IOException | PKCSException | RuntimeException first) {
+            try {
+                return decryption.run(Strings.asCharArray(Strings.toUTF8ByteArray(passphrase)));
+            } catch (IOException | PKCSException | RuntimeException second) {
+                throw new IdentityException.WrongPassphrase(file, first);
+            }
         }
     }
 
     @FunctionalInterface
     private interface Decryption {
-        PrivateKeyInfo run() throws IOException, PKCSException;
+        PrivateKeyInfo run(char[] passphrase) throws IOException, PKCSException;
     }
 
     /// Returns the cipher name of an OpenSSH private key, which is its first field: a length of

@@ -347,6 +347,20 @@ class IdentityFilesTest {
         assertThatThrownBy(files::load).hasMessageContaining("no DER certificate");
     }
 
+    /// OpenSSL 3 and `ssh-keygen` have written these keys.
+    @ParameterizedTest
+    @ValueSource(strings = {"traditional", "pbes1", "pbes2", "pkcs12", "scrypt", "openssh"})
+    void takesThePassphraseAsUtf8(String form) throws Exception {
+        Files.createDirectories(directory);
+        copyResource("utf8.crt", files.certificate());
+        copyResource("utf8-" + form + ".key", files.key());
+
+        assertThat(files.load("pässwörd合言葉".toCharArray()).chain())
+                .isEqualTo(PemCertificates.read(files.certificate()));
+        assertThatThrownBy(() -> files.load("pässwörd".toCharArray()))
+                .isInstanceOf(IdentityException.WrongPassphrase.class);
+    }
+
     private void assertOpensOnlyWithItsPassphrase() throws Exception {
         var before = Files.readString(files.key());
         assertThatThrownBy(() -> files.load("wrong".toCharArray()))
