@@ -4,7 +4,7 @@
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <encoder>
-      <pattern>%d{HH:mm:ss} %-5level %logger{0}: %msg%n%ex{short}</pattern>
+      <pattern>%d{HH:mm:ss} %-5level %logger{0}: %replace(%msg%n%ex{short}){'[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f]', '?'}%nopex</pattern>
     </encoder>
   </appender>
   <logger name="dev.pileus" level="${PILEUS_LOG:-error}"/>

@@ -1,5 +1,7 @@
 package dev.pileus.command;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.base.internal.FileNames;
 import dev.pileus.model.internal.backup.files.ArchivedFile;
@@ -13,6 +15,7 @@ import dev.pileus.model.text.Phrase;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -119,7 +122,7 @@ final class BackupExtractCommand extends ConsoleCommand {
             } else if (list) {
                 list(index, invocation);
             } else {
-                stream(index);
+                stream(index, invocation);
             }
         } catch (CancellationException _) {
             throw new InterruptedException();
@@ -214,10 +217,18 @@ final class BackupExtractCommand extends ConsoleCommand {
         }
     }
 
-    private void stream(FileIndex index) throws IOException {
+    private void stream(FileIndex index, Invocation invocation) throws IOException {
         var file = index.follow(path);
         if (file.type() != ArchivedFile.Type.FILE) {
             throw new CommandFailure(Phrase.of("extract.stream", path));
+        }
+        if (invocation.environment().outIsTerminal()) {
+            index.read(
+                    List.of(file),
+                    (_, content) ->
+                            new InputStreamReader(content, UTF_8).transferTo(invocation.data()),
+                    _ -> {});
+            return;
         }
         // Unlike System.out, it reports a full disk or a closed pipe.
         var out = new FileOutputStream(FileDescriptor.out);

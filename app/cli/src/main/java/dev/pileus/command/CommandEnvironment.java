@@ -3,6 +3,7 @@ package dev.pileus.command;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pileus.base.internal.TerminalText;
 import dev.pileus.client.remotes.ClientEnvironment;
 import dev.pileus.client.remotes.FoundRemotes;
 import dev.pileus.model.connections.ConfigDirectory;
@@ -42,6 +43,7 @@ public record CommandEnvironment(
         Language language,
         PrintWriter out,
         PrintWriter err,
+        boolean outIsTerminal,
         Optional<BufferedReader> keyboard,
         Consumer<URI> browser) {
 
@@ -59,6 +61,7 @@ public record CommandEnvironment(
                 Language.closestTo(Locale.getDefault()),
                 SubstitutingWriter.text(new FileOutputStream(FileDescriptor.out), charset),
                 SubstitutingWriter.text(new FileOutputStream(FileDescriptor.err), charset),
+                TerminalText.isOutputTerminal(),
                 terminal.map(_ -> new BufferedReader(new InputStreamReader(System.in, charset))),
                 page -> Browser.ofThisProcess().open(page));
     }

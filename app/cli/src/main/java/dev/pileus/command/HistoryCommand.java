@@ -84,7 +84,8 @@ final class HistoryCommand extends ConsoleCommand {
                                         HistoryExport.Format.JSON,
                                         limit,
                                         SubstitutingWriter.json(invocation.out()));
-                        case CSV -> export.write(HistoryExport.Format.CSV, limit, invocation.out());
+                        case CSV ->
+                                export.write(HistoryExport.Format.CSV, limit, invocation.data());
                     };
             if (printed == 0 && format == Format.TEXT) {
                 invocation.warn(Phrase.of("history.noMatch"));

@@ -1,5 +1,6 @@
 package dev.pileus.command;
 
+import dev.pileus.base.internal.TerminalText;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -46,6 +47,11 @@ public final class Invocation {
     /// Returns standard output, for formats that do their own escaping, such as JSON.
     public PrintWriter out() {
         return environment.out();
+    }
+
+    /// Returns standard output for data, which is exact unless it goes to a terminal.
+    PrintWriter data() {
+        return environment.outIsTerminal() ? TerminalText.escaping(out()) : out();
     }
 
     public void println(Phrase text) {

@@ -1,26 +1,17 @@
 package dev.pileus.command;
 
+import dev.pileus.base.internal.TerminalText;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// Escapes text from a server or a file before it is printed, so that the terminal does not execute
 /// its escape sequences.
 public final class Printable {
-    /// Matches control characters, line separators and Unicode bidirectional formatting characters.
-    private static final Pattern CONTROL =
-            Pattern.compile(
-                    "[\\p{Cc}\\p{Cs}\\u061c\\u200e\\u200f\\u2028-\\u202e\\u2066-\\u2069\\ufffe\\uffff]");
-
     private Printable() {}
 
     /// Returns the text on one line, with each control character as a visible Unicode escape.
     public static String line(String text) {
-        return CONTROL.matcher(text)
-                .replaceAll(found ->
-                        Matcher.quoteReplacement(
-                                "\\u%04x".formatted((int) found.group().charAt(0))));
+        return TerminalText.line(text);
     }
 
     /// Escapes control characters but keeps line breaks. Continuation lines are indented, so that

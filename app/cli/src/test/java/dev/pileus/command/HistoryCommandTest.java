@@ -110,6 +110,17 @@ class HistoryCommandTest {
         assertThat(run().err()).contains("has no history");
     }
 
+    @Test
+    void escapesCsvOnlyOnATerminal() {
+        var shown =
+                InProcessCommand.in(directory)
+                        .answering("")
+                        .run("history", "--connect", target, "--format", "csv");
+
+        assertThat(shown.out()).hasLineCount(3).contains("eve\\u001b[2J").doesNotContain("\033");
+        assertThat(run("--format", "csv").out()).contains("eve\033[2J");
+    }
+
     private InProcessCommand.Result run(String... more) {
         var all = Stream.concat(Stream.of("history", "--connect", target), Stream.of(more));
         return InProcessCommand.in(directory)

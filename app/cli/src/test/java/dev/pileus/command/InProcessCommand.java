@@ -62,6 +62,7 @@ public record InProcessCommand(
                                 Language.ENGLISH,
                                 new PrintWriter(out),
                                 new PrintWriter(err),
+                                typed.isPresent(),
                                 typed.map(lines -> new BufferedReader(new StringReader(lines))),
                                 browser),
                         arguments);

@@ -44,6 +44,7 @@ class ProgressLineTest {
                         Language.ENGLISH,
                         out,
                         out,
+                        keyboard.isPresent(),
                         keyboard,
                         _ -> {});
         var line = new ProgressLine(new Invocation(environment, Language.ENGLISH));

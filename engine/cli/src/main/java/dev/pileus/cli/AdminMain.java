@@ -2,6 +2,7 @@ package dev.pileus.cli;
 
 import dev.pileus.api.UpgradeWait;
 import dev.pileus.base.internal.Retry;
+import dev.pileus.base.internal.TerminalText;
 import dev.pileus.cli.base.CommandException;
 import dev.pileus.cli.base.DaemonLock;
 import dev.pileus.cli.base.MemberOption;
@@ -74,7 +75,7 @@ public final class AdminMain {
     }
 
     private static void say(PrintWriter out, @Nullable String text) {
-        out.println("pileus: " + text);
+        out.println(TerminalText.block("pileus: " + text));
         out.flush();
     }
 

@@ -1,5 +1,6 @@
 package dev.pileus.desktop.base;
 
+import dev.pileus.base.internal.TerminalText;
 import dev.pileus.model.internal.text.SubstitutingWriter;
 
 /// Prints the window's messages for the terminal that has started it.
@@ -8,6 +9,7 @@ public final class StandardError {
 
     /// Prints one line, with substitutes for the symbols that the terminal's code page lacks.
     public static void print(String message) {
-        SubstitutingWriter.text(System.err, System.err.charset()).println("pileus: " + message);
+        SubstitutingWriter.text(System.err, System.err.charset())
+                .println("pileus: " + TerminalText.block(message));
     }
 }

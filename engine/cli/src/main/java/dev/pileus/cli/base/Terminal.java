@@ -1,5 +1,6 @@
 package dev.pileus.cli.base;
 
+import dev.pileus.base.internal.TerminalText;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -18,7 +19,7 @@ public final class Terminal {
     @Spec(Spec.Target.MIXEE)
     private @Nullable CommandSpec command;
 
-    /// Writes text as it is.
+    /// Writes text, which is exact unless it goes to a terminal.
     public void print(String text) {
         var out = out();
         out.print(text);
@@ -51,6 +52,7 @@ public final class Terminal {
         if (command == null) {
             throw new IllegalStateException("picocli has not filled in the command");
         }
-        return command.commandLine().getOut();
+        var out = command.commandLine().getOut();
+return TerminalText.isOutputTerminal() ? TerminalText.escaping(out) : out;
     }
 }
