@@ -1,5 +1,6 @@
 package dev.pileus.client;
 
+import dev.pileus.base.internal.LimitedInput;
 import dev.pileus.api.Envelope;
 import dev.pileus.api.Json;
 import java.io.FilterInputStream;
@@ -150,7 +151,7 @@ final class AnswerReader {
     /// exceeded.
     private IOException broken(JacksonIOException e) {
         var cause = e.getCause();
-        if (cause instanceof LimitedInput.TooLarge tooLarge) {
+        if (cause instanceof LimitedInput.LimitException tooLarge) {
             throw failed(new Failure.Unreadable(Faults.text(tooLarge)), e);
         }
         return cause == null ? new IOException(e) : cause;
@@ -178,46 +179,5 @@ final class AnswerReader {
 
     private ClientException failed(Failure failure, @Nullable Throwable cause) {
         return new ClientException(failure, endpoint, request.toString(), cause);
-    }
-
-    /// A stream that fails once more bytes than its limit have been read.
-    static final class LimitedInput extends FilterInputStream {
-        private final long limit;
-        private long seen;
-
-        LimitedInput(InputStream source, long limit) {
-            super(source);
-            this.limit = limit;
-        }
-
-        @Override
-        public int read() throws IOException {
-            var value = super.read();
-            count(value < 0 ? 0 : 1);
-            return value;
-        }
-
-        @Override
-        public int read(byte[] buffer, int offset, int length) throws IOException {
-            var count = super.read(buffer, offset, length);
-            count(Math.max(count, 0));
-            return count;
-        }
-
-        private void count(int bytes) throws TooLarge {
-            seen += bytes;
-            if (seen > limit) {
-                throw new TooLarge(limit);
-            }
-        }
-
-        /// Thrown when a response body exceeds the size limit.
-        static final class TooLarge extends IOException {
-            private static final long serialVersionUID = 1L;
-
-            TooLarge(long limit) {
-                super("larger than " + (limit >> 20) + " MiB");
-            }
-        }
     }
 }

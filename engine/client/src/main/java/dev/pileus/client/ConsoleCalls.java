@@ -1,5 +1,6 @@
 package dev.pileus.client;
 
+import dev.pileus.base.internal.LimitedInput;
 import dev.pileus.api.Operation;
 import java.io.IOException;
 import java.util.Map;
@@ -49,7 +50,7 @@ public final class ConsoleCalls {
     public byte[] screenshot() {
         var transfer = new Transfer(calls, request("GET").query("type", "vga"));
         try (var response = transfer.get()) {
-            return new AnswerReader.LimitedInput(response.body().byteStream(), SCREENSHOT_LIMIT)
+            return new LimitedInput(response.body().byteStream(), SCREENSHOT_LIMIT)
                     .readAllBytes();
         } catch (IOException e) {
             throw transfer.lost(e);

@@ -1,5 +1,7 @@
 package dev.pileus.trust;
 
+import dev.pileus.base.internal.LimitedInput;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,7 +66,7 @@ public final class CertificateAuthority {
         if (Files.notExists(revocations)) {
             return new CertificateAuthority(issuers, List.of());
         }
-        try (var in = Files.newInputStream(revocations)) {
+        try (var in = new ByteArrayInputStream(LimitedInput.document(revocations))) {
             var lists =
                     CertificateFactory.getInstance("X.509").generateCRLs(in).stream()
                             .map(X509CRL.class::cast)

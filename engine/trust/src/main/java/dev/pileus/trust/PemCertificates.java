@@ -1,12 +1,12 @@
 package dev.pileus.trust;
 
+import dev.pileus.base.internal.LimitedInput;
 import dev.pileus.trust.files.AtomicFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
@@ -97,23 +97,17 @@ public final class PemCertificates {
 
     /// Reads user-supplied text files with a size limit, since a path may name any file.
     static final class SmallFile {
-        /// The maximum file size in bytes; a chain of certificates with keys of 8192 bits needs
-        /// less than 32 KiB.
-        private static final int LIMIT = 1 << 20;
 
         private SmallFile() {}
 
         /// Reads a file as Latin-1, in which no byte sequence is a decoding error; PEM itself is
         /// ASCII.
         static String read(Path file) throws IdentityException {
-            try (var input = Files.newInputStream(file)) {
-                var bytes = input.readNBytes(LIMIT + 1);
-                if (bytes.length > LIMIT) {
-                    throw new IdentityException.Malformed(file, "is larger than 1 MiB", null);
-                }
-                return new String(bytes, StandardCharsets.ISO_8859_1);
-            } catch (IdentityException e) {
-                throw e;
+            try {
+                return new String(
+                        LimitedInput.bytes(file, LimitedInput.SMALL), StandardCharsets.ISO_8859_1);
+            } catch (LimitedInput.LimitException e) {
+                throw new IdentityException.Malformed(file, "is " + e.getMessage(), null);
             } catch (NoSuchFileException e) {
                 throw new IdentityException.Missing(file, e);
             } catch (IOException e) {

@@ -1,5 +1,6 @@
 package dev.pileus.desktop.settings;
 
+import dev.pileus.base.internal.LimitedInput;
 import dev.pileus.model.connections.DamagedFiles;
 import dev.pileus.trust.files.AtomicFile;
 import java.io.IOException;
@@ -115,7 +116,7 @@ public final class Settings {
         }
         try {
             // Parses bytes, not a string, so that Jackson detects a byte order mark and UTF-16.
-            return json.readTree(Files.readAllBytes(file)) instanceof ObjectNode sections
+            return json.readTree(LimitedInput.document(file)) instanceof ObjectNode sections
                     ? Optional.of(sections)
                     : Optional.empty();
         } catch (IOException | JacksonException unreadable) {

@@ -1,6 +1,7 @@
 package dev.pileus.model.connections;
 
 import dev.pileus.api.internal.TextEncoding;
+import dev.pileus.base.internal.LimitedInput;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.IdentityException;
 import java.io.IOException;
@@ -53,9 +54,15 @@ public final class CommandLineLogin {
     }
 
     private static char[] passphrase(Path file) throws LoginException {
-        try {
-            return TextEncoding.firstLine(Files.newInputStream(file)).toCharArray();
+        try (var input = new LimitedInput(Files.newInputStream(file), LimitedInput.SMALL)) {
+            return TextEncoding.firstLine(input).toCharArray();
 
+        } catch (LimitedInput.LimitException large) {
+            throw new LoginException(
+                    Phrase.of(
+                            "opening.passphraseFile.large",
+                            file.toString(),
+                            new Phrase.Bytes(large.limit())));
         } catch (IOException unreadable) {
             throw new LoginException(Phrase.of("opening.passphraseFile", file.toString()));
         }

@@ -1,5 +1,6 @@
 package dev.pileus.model.connections;
 
+import dev.pileus.base.internal.LimitedInput;
 import dev.pileus.client.Endpoint;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.connections.internal.Route;
@@ -317,7 +318,7 @@ public final class ConnectionBook {
             }
             try {
                 // Parses bytes, not a string, so that Jackson detects a byte order mark and UTF-16.
-                if (JSON.readTree(Files.readAllBytes(file)) instanceof ObjectNode document
+                if (JSON.readTree(LimitedInput.document(file)) instanceof ObjectNode document
                         && (!document.hasNonNull(CONNECTIONS)
                                 || document.path(CONNECTIONS).isArray())) {
                     return new Content(document, Optional.empty());

@@ -1,5 +1,6 @@
 package dev.pileus.model.connections;
 
+import dev.pileus.base.internal.LimitedInput;
 import dev.pileus.base.internal.ProcessVariables;
 import dev.pileus.trust.ClientCertificates;
 import dev.pileus.trust.ClientIdentity;
@@ -65,7 +66,7 @@ public final class OwnIdentity {
 
     private static Optional<String> hostNameInFile() {
         try {
-            return Optional.of(Files.readString(Path.of("/etc/hostname")));
+            return Optional.of(LimitedInput.smallText(Path.of("/etc/hostname")));
         } catch (IOException absent) {
             return Optional.empty();
         }

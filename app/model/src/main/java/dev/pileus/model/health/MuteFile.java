@@ -1,6 +1,7 @@
 package dev.pileus.model.health;
 
 import dev.pileus.api.Json;
+import dev.pileus.base.internal.LimitedInput;
 import dev.pileus.model.connections.DamagedFiles;
 import dev.pileus.trust.files.AtomicFile;
 import java.io.IOException;
@@ -50,7 +51,7 @@ final class MuteFile {
     /// Reads the muted findings; returns none if the file is missing or damaged.
     List<Mute> read() throws IOException {
         try {
-            var document = Json.mapper().readTree(Files.readAllBytes(file));
+            var document = Json.mapper().readTree(LimitedInput.document(file));
             if (document.path("version").asLong(0) > VERSION) {
                 throw new NewerException();
             }

@@ -1,6 +1,7 @@
 package dev.pileus.model.history;
 
 import dev.pileus.api.Certificate;
+import dev.pileus.base.internal.LimitedInput;
 import dev.pileus.base.internal.Sha256;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.SavedConnection;
@@ -8,7 +9,6 @@ import dev.pileus.model.store.ClusterImage;
 import dev.pileus.trust.files.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -133,7 +133,7 @@ public final class HistoryFolder {
 
     private Optional<String> lookUp(String name) {
         try {
-            return Optional.of(Files.readString(file(name)).strip())
+            return Optional.of(LimitedInput.smallText(file(name)).strip())
                     .filter(id -> id.matches("[0-9a-f]{16}"));
         } catch (IOException unknown) {
             return Optional.empty();

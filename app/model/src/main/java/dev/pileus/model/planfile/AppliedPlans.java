@@ -1,6 +1,7 @@
 package dev.pileus.model.planfile;
 
 import dev.pileus.api.Json;
+import dev.pileus.base.internal.LimitedInput;
 import dev.pileus.trust.files.AtomicFile;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -48,7 +49,8 @@ public final class AppliedPlans {
         try {
             var run =
                     Json.mapper()
-                            .readValue(Files.readAllBytes(folder.resolve(RESULT)), RunRecord.class);
+                            .readValue(
+                                    LimitedInput.document(folder.resolve(RESULT)), RunRecord.class);
             return Optional.of(run != null && run.version() == VERSION ? run : RunRecord.UNKNOWN);
         } catch (IOException | JacksonException unknown) {
             return Optional.of(RunRecord.UNKNOWN);

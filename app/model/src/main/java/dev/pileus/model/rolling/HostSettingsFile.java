@@ -1,6 +1,7 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.api.Json;
+import dev.pileus.base.internal.LimitedInput;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.rolling.internal.HostSettings;
 import dev.pileus.model.services.internal.HostStatements;
@@ -49,7 +50,7 @@ record HostSettingsFile(Path file, String connection, List<String> addresses) {
 
     Optional<HostSettings> read() {
         try {
-            var document = Json.mapper().readTree(Files.readAllBytes(file));
+            var document = Json.mapper().readTree(LimitedInput.document(file));
             if (document.path("version").asInt(0) != VERSION
                     || !document.path("settings").isObject()) {
                 throw refused("services.file.unusable");

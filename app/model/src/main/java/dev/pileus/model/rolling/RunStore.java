@@ -1,5 +1,6 @@
 package dev.pileus.model.rolling;
 
+import dev.pileus.base.internal.LimitedInput;
 import dev.pileus.base.internal.Retry;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.connections.ClusterConnection;
@@ -75,7 +76,7 @@ final class RunStore {
 
     private static Optional<String> aliased(Path alias) {
         try {
-            return Optional.of(Files.readString(alias)).filter(RunStore::isKey);
+            return Optional.of(LimitedInput.smallText(alias)).filter(RunStore::isKey);
         } catch (IOException none) {
             return Optional.empty();
         }
@@ -92,7 +93,7 @@ final class RunStore {
     /// Returns the request of the saved run. Unlike [#load], it leaves a damaged file where it is.
     Optional<RollingRequest> lastRequest() {
         try {
-            return RunFile.read(Files.readAllBytes(file()))
+            return RunFile.read(LimitedInput.document(file()))
                             instanceof RunFile.Content.Run(var state)
                     ? Optional.of(state.request())
                     : Optional.empty();
@@ -103,7 +104,7 @@ final class RunStore {
 
     Optional<RunState> load() {
         try {
-            return switch (RunFile.read(Files.readAllBytes(file()))) {
+            return switch (RunFile.read(LimitedInput.document(file()))) {
                 case RunFile.Content.Run(var state) -> Optional.of(state);
                 case RunFile.Content.Newer() ->
                         throw refused(Phrase.of("rollingrun.file.newer", file().toString()));

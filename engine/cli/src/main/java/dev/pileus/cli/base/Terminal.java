@@ -1,11 +1,11 @@
 package dev.pileus.cli.base;
 
+import dev.pileus.base.internal.LimitedInput;
 import dev.pileus.base.internal.TerminalText;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -29,9 +29,11 @@ public final class Terminal {
     /// Reads standard input to its end, as UTF-8.
     public String input() {
         try {
-            return new String(System.in.readAllBytes(), StandardCharsets.UTF_8);
+            return new String(
+                    new LimitedInput(System.in, LimitedInput.DOCUMENT).readAllBytes(),
+                    StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw new CommandException("the input cannot be read: " + e.getMessage(), e);
         }
     }
 
@@ -53,6 +55,6 @@ public final class Terminal {
             throw new IllegalStateException("picocli has not filled in the command");
         }
         var out = command.commandLine().getOut();
-return TerminalText.isOutputTerminal() ? TerminalText.escaping(out) : out;
+        return TerminalText.isOutputTerminal() ? TerminalText.escaping(out) : out;
     }
 }

@@ -3,6 +3,7 @@ package dev.pileus.cli.init;
 import dev.pileus.api.InvalidTokenException;
 import dev.pileus.api.JoinToken;
 import dev.pileus.api.Operation;
+import dev.pileus.base.internal.LimitedInput;
 import dev.pileus.cli.base.CommandException;
 import dev.pileus.cli.init.Preseed.PreseedStep;
 import dev.pileus.client.Accepted;
@@ -17,7 +18,6 @@ import dev.pileus.client.Timeouts;
 import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.PemCertificates;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -119,7 +119,7 @@ final class ClusterSetup {
             return seed.clusterCertificate();
         }
         try {
-            return Files.readString(Path.of(seed.clusterCertificatePath()));
+            return LimitedInput.smallText(Path.of(seed.clusterCertificatePath()));
         } catch (IOException e) {
             throw new CommandException(
                     "the certificate cannot be read: " + seed.clusterCertificatePath(), e);

@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.exports;
 
+import dev.pileus.base.internal.LimitedInput;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Endpoint;
@@ -156,6 +157,8 @@ public final class ArchiveTransfer {
     /// Returns the reason of a local failure, without the name of a temporary file.
     public static Phrase reason(IOException failure) {
         return switch (failure) {
+            case LimitedInput.LimitException large ->
+                    Phrase.of("exports.file.large", new Phrase.Bytes(large.limit()));
             case AccessDeniedException _ -> Phrase.of("exports.file.denied");
             case NoSuchFileException _ -> Phrase.of("exports.folder.none");
             case FileSystemException other when other.getReason() != null ->

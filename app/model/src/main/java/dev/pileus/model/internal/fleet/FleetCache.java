@@ -1,12 +1,12 @@
 package dev.pileus.model.internal.fleet;
 
 import dev.pileus.api.Json;
+import dev.pileus.base.internal.LimitedInput;
 import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.files.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -33,7 +33,7 @@ final class FleetCache {
 
     LastSeen read(FleetEntry entry) {
         try {
-            var saved = Json.mapper().readTree(Files.readAllBytes(file(entry)));
+            var saved = Json.mapper().readTree(LimitedInput.document(file(entry)));
             return new LastSeen(
                     FleetFacts.remembered(
                             saved.path("certificate").asString(""),

@@ -1,6 +1,7 @@
 package dev.pileus.model.internal.usage;
 
 import dev.pileus.api.Json;
+import dev.pileus.base.internal.LimitedInput;
 import dev.pileus.model.history.HistoryFolder;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.trust.files.AtomicFile;
@@ -39,7 +40,7 @@ public record PrometheusSetting(String address, String job) {
             return Optional.empty();
         }
         try {
-            var saved = Json.mapper().readTree(Files.readString(file));
+            var saved = Json.mapper().readTree(LimitedInput.smallText(file));
             var address = saved.path("address").asString("");
             var job = saved.path("job").asString("");
             if (saved.path("version").asInt(0) == VERSION && isAddress(address) && !job.isEmpty()) {

@@ -3,6 +3,7 @@ package dev.pileus.client.login.internal;
 import dev.pileus.api.Json;
 import dev.pileus.base.internal.Deadline;
 import dev.pileus.base.internal.DurableFiles;
+import dev.pileus.base.internal.LimitedInput;
 import dev.pileus.base.internal.Retry;
 import dev.pileus.trust.files.AtomicFile;
 import java.io.IOException;
@@ -63,7 +64,8 @@ public final class LoginFile {
         try (var files = Files.newDirectoryStream(directory, "*.json")) {
             for (var file : files) {
                 try {
-                    clusters.add(text(Json.mapper().readTree(Files.readAllBytes(file)), "cluster"));
+                    clusters.add(
+                            text(Json.mapper().readTree(LimitedInput.document(file)), "cluster"));
                 } catch (JacksonException | NoSuchFileException none) {
                     // A damaged or just deleted file holds no login.
                 }
@@ -77,7 +79,7 @@ public final class LoginFile {
     /// Reads the login. A damaged file, and the file of another cluster, count as none.
     Optional<StoredLogin> read() throws OidcException {
         try {
-            var json = Json.mapper().readTree(Files.readAllBytes(file));
+            var json = Json.mapper().readTree(LimitedInput.document(file));
             if (json.path("version").asInt(0) > VERSION) {
                 throw new IOException("written by a newer version of Pileus");
             }

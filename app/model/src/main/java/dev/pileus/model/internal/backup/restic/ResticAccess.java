@@ -2,11 +2,11 @@ package dev.pileus.model.internal.backup.restic;
 
 import dev.pileus.api.Json;
 import dev.pileus.base.internal.DurableFiles;
+import dev.pileus.base.internal.LimitedInput;
 import dev.pileus.model.internal.backup.store.OwnerFiles;
 import dev.pileus.model.internal.backup.store.StoreException;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -41,11 +41,13 @@ public final class ResticAccess {
                     "RESTIC_(PASSWORD_COMMAND|KEY_HINT|COMPRESSION|PACK_SIZE|REST_USERNAME)|AWS_(PROFILE|(DEFAULT_)?REGION)|GOOGLE_PROJECT_ID|AZURE_ACCOUNT_NAME");
     private static final Pattern SECRETS =
             Pattern.compile(".*(PASS|PASSWORD|SECRET|KEY|TOKEN|SAS)");
-    /// Matches the variables of the user's other restic jobs. A host hides our snapshots from
-/// listings, and a second repository makes `init` fail. Windows ignores the case of names.
-private static final Pattern OF_OTHER_JOBS = Pattern.compile("RESTIC_(HOST|FROM_.+|REPOSITORY(_FILE)?2)", Pattern.CASE_INSENSITIVE);
 
-private static final Map<Path, Map<String, String>> CHOSEN = new ConcurrentHashMap<>();
+    /// Matches the variables of the user's other restic jobs. A host hides our snapshots from
+    /// listings, and a second repository makes `init` fail. Windows ignores the case of names.
+    private static final Pattern OF_OTHER_JOBS =
+            Pattern.compile("RESTIC_(HOST|FROM_.+|REPOSITORY(_FILE)?2)", Pattern.CASE_INSENSITIVE);
+
+    private static final Map<Path, Map<String, String>> CHOSEN = new ConcurrentHashMap<>();
 
     private final ResticLocation location;
     private final Path workspace;
@@ -64,7 +66,7 @@ private static final Map<Path, Map<String, String>> CHOSEN = new ConcurrentHashM
     /// Returns the saved variables.
     public Map<String, String> saved() {
         try {
-            var saved = Json.mapper().readValue(Files.readAllBytes(file()), Saved.class);
+            var saved = Json.mapper().readValue(LimitedInput.document(file()), Saved.class);
             if (saved != null && saved.version() == VERSION && saved.variables() != null) {
                 return saved.variables();
             }
@@ -136,7 +138,7 @@ private static final Map<Path, Map<String, String>> CHOSEN = new ConcurrentHashM
         overlay(all, choice());
         all.put(REPOSITORY, location.withPassword(all));
         all.remove(REPOSITORY_FILE);
-all.keySet().removeIf(OF_OTHER_JOBS.asMatchPredicate());
+        all.keySet().removeIf(OF_OTHER_JOBS.asMatchPredicate());
         // Keeps ssh from asking on the terminal, once for each archive.
         all.putIfAbsent("SSH_ASKPASS", "false");
         all.putIfAbsent("SSH_ASKPASS_REQUIRE", "force");

@@ -1,6 +1,7 @@
 package dev.pileus.model.internal.backup.restore;
 
 import dev.pileus.api.Json;
+import dev.pileus.base.internal.LimitedInput;
 import dev.pileus.base.internal.Sha256;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
@@ -107,7 +108,7 @@ record RestoreJournal(Path directory) {
 
     private Optional<Entry> read(Path file) {
         try {
-            var tree = Json.mapper().readTree(Files.readAllBytes(file));
+            var tree = Json.mapper().readTree(LimitedInput.document(file));
             if (tree.path("version").asInt(0) != VERSION) {
                 throw foreign(file);
             }
