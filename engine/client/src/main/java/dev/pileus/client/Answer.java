@@ -2,6 +2,7 @@ package dev.pileus.client;
 
 import dev.pileus.api.Json;
 import dev.pileus.api.Operation;
+import dev.pileus.api.internal.LimitedParser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -72,7 +73,7 @@ record Answer(Endpoint endpoint, ApiRequest request, boolean isAsync, Buffer jso
     ///
     /// @param reader gets the parser at the metadata, or at the envelope's end if there is none
     private <T> T metadata(Function<JsonParser, T> reader) {
-        try (var parser = READER.createParser(json.copy().inputStream())) {
+        try (var parser = new LimitedParser(READER.createParser(json.copy().inputStream()))) {
             parser.nextToken();
             for (var name = parser.nextName(); name != null; name = parser.nextName()) {
                 parser.nextToken();

@@ -1,9 +1,9 @@
 package dev.pileus.client;
 
-import dev.pileus.base.internal.LimitedInput;
 import dev.pileus.api.Envelope;
 import dev.pileus.api.Json;
-import java.io.FilterInputStream;
+import dev.pileus.api.internal.LimitedParser;
+import dev.pileus.base.internal.LimitedInput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.HashMap;
@@ -22,7 +22,7 @@ import tools.jackson.core.exc.StreamReadException;
 /// Turns an HTTP response into an [Answer] or a list; throws [ClientException] if it is neither.
 final class AnswerReader {
     /// Maximum size in bytes of a response that is buffered in memory.
-    private static final long LIMIT = 64L << 20;
+    static final long LIMIT = 64L << 20;
 
     /// Maximum size in bytes of a streamed list. An instance of Incus takes 3 to 4 kB.
     private static final long LIST_LIMIT = 256L << 20;
@@ -52,7 +52,7 @@ final class AnswerReader {
             return read(response).listOf(list.shape());
         }
         var body = new LimitedInput(response.body().byteStream(), LIST_LIMIT);
-        try (var parser = Json.mapper().createParser(body)) {
+        try (var parser = new LimitedParser(Json.mapper().createParser(body))) {
             var head = new HashMap<String, String>();
             List<T> elements = List.of();
             parser.nextToken();

@@ -1,8 +1,6 @@
 package dev.pileus.client;
 
-import dev.pileus.base.internal.LimitedInput;
 import dev.pileus.api.Operation;
-import java.io.IOException;
 import java.util.Map;
 import java.util.function.Function;
 
@@ -48,13 +46,7 @@ public final class ConsoleCalls {
     /// Returns a virtual machine's screen as PNG, and disturbs no session; needs
     /// `instance_console_screenshot`.
     public byte[] screenshot() {
-        var transfer = new Transfer(calls, request("GET").query("type", "vga"));
-        try (var response = transfer.get()) {
-            return new LimitedInput(response.body().byteStream(), SCREENSHOT_LIMIT)
-                    .readAllBytes();
-        } catch (IOException e) {
-            throw transfer.lost(e);
-        }
+        return new Transfer(calls, request("GET").query("type", "vga")).bytes(SCREENSHOT_LIMIT);
     }
 
     /// Cancels the operation if its websockets fail, since it would occupy the console for ever.

@@ -1,10 +1,8 @@
 package dev.pileus.client;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -219,9 +217,7 @@ public final class FileCalls {
     }
 
     private String readLink(String path) {
-        var target = new ByteArrayOutputStream();
-        new Transfer(calls, file("GET", path)).fetch(target, _ -> {});
-        return target.toString(StandardCharsets.UTF_8);
+        return new Transfer(calls, file("GET", path)).text();
     }
 
     /// Returns whether a path is a pipe, a device or a socket. Reading one may never end.

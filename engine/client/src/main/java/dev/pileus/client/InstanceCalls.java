@@ -11,9 +11,7 @@ import dev.pileus.api.InstanceUpdate;
 import dev.pileus.api.Json;
 import dev.pileus.api.NewInstance;
 import dev.pileus.api.Operation;
-import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -197,9 +195,7 @@ public final class InstanceCalls {
     }
 
     private String text(ApiRequest request) {
-        var text = new ByteArrayOutputStream();
-        new Transfer(calls, request).fetch(text, _ -> {});
-        return text.toString(StandardCharsets.UTF_8);
+        return new Transfer(calls, request).text();
     }
 
     /// Returns the calls for the file system of an instance.

@@ -6,8 +6,6 @@ import dev.pileus.api.HostDevices;
 import dev.pileus.api.HostHardware;
 import dev.pileus.api.Resources;
 import dev.pileus.api.Server;
-import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,9 +57,7 @@ public final class ServerCalls {
     public String metrics(String member, String project) {
         var request =
                 ApiRequest.of("GET", "metrics").query("target", member).query("project", project);
-        var text = new ByteArrayOutputStream();
-        new Transfer(calls, request).fetch(text, _ -> {});
-        return text.toString(StandardCharsets.UTF_8);
+        return new Transfer(calls, request).text();
     }
 
     /// Returns the documentation of all configuration keys; empty if the server has none (LXD 5.0).

@@ -1,5 +1,6 @@
 package dev.pileus.client;
 
+import dev.pileus.base.internal.LimitedInput;
 import dev.pileus.client.internal.exports.DownloadReader;
 import dev.pileus.client.internal.sftp.SftpClient;
 import java.io.BufferedOutputStream;
@@ -9,6 +10,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -227,6 +229,22 @@ final class Transfer {
     private ClientException unexpected(Response response) throws IOException {
         var answer = new AnswerReader(endpoint, request).read(response);
         return answer.failed(new Failure.NotAServer("HTTP " + response.code()));
+    }
+
+    /// Returns the response body; fails if it has more than `limit` bytes.
+    byte[] bytes(long limit) {
+        try (var response = get()) {
+            return new LimitedInput(response.body().byteStream(), limit).readAllBytes();
+        } catch (LimitedInput.LimitException e) {
+            throw new ClientException(
+                    new Failure.Unreadable(Faults.text(e)), endpoint, request.toString(), e);
+        } catch (IOException e) {
+            throw lost(e);
+        }
+    }
+
+    String text() {
+        return new String(bytes(AnswerReader.LIMIT), StandardCharsets.UTF_8);
     }
 
     /// Copies the response body to a stream.

@@ -148,6 +148,35 @@ class OddAnswersTest {
         assertThat(failure.detail()).contains("256 MiB");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "[|{}|]",
+                "[{\"snapshots\":[|{}|]}]",
+                "[{\"profiles\":[|\"a\"|]}]",
+                "[{\"config\":{|\"a\":\"b\"|}}]"
+            })
+    void refusesTooManyTinyElementsAtAnyDepth(String start, String element, String end) {
+        server.answersSync(start + (element + ",").repeat(500_000) + element + end);
+        var failure = Failures.of(Failure.Unreadable.class, () -> client.instances().list());
+        assertThat(failure.detail()).isEqualTo("larger than 500000 elements");
+    }
+
+    @Test
+    void refusesTooManyElementsInABufferedAnswer() {
+        server.answersSync("[" + "null,".repeat(500_000) + "{}]");
+        var failure = Failures.of(Failure.Unreadable.class, () -> client.members().list());
+        assertThat(failure.detail()).isEqualTo("larger than 500000 elements");
+    }
+
+    @Test
+    void refusesAnEndlessText() {
+        server.answers(new MockResponse.Builder().body(new EndlessList()).build());
+        var failure = Failures.of(Failure.Unreadable.class, () -> client.server().metrics("", ""));
+        assertThat(failure.detail()).contains("64 MiB");
+    }
+
     @Test
     void saysWhyAListOfInstancesIsMissing() {
         server.answersError(200, 404, "Project not found")

@@ -3,6 +3,7 @@ package dev.pileus.model.change;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
 import dev.pileus.model.internal.text.LoginTexts;
+import dev.pileus.model.internal.text.OversizeTexts;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.InvalidPathException;
 import java.util.Objects;
@@ -60,7 +61,7 @@ public final class ErrorTexts {
             case Failure.ConnectionLost(var detail) -> Phrase.of("plan.error.lost", detail);
             case Failure.Unreachable _ -> Phrase.of("plan.error.unreachable", failed.reason());
             case Failure.NotTrusted(var words) -> LoginTexts.orVerbatim(words);
-            default -> Phrase.verbatim(failed.reason());
+            default -> OversizeTexts.of(failed.reason()).orElse(Phrase.verbatim(failed.reason()));
         };
     }
 

@@ -1,6 +1,7 @@
 package dev.pileus.model.status;
 
 import dev.pileus.model.internal.forecast.start.StartRisk;
+import dev.pileus.model.internal.text.OversizeTexts;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.internal.ServiceDoubts;
 import dev.pileus.model.store.InstanceKey;
@@ -38,7 +39,7 @@ public final class DoubtTexts {
                     ServiceDoubts.service(doubt)
                             .map(service -> Phrase.of("services.unconfirmed", service.title()))
                             .or(() -> StartRisk.of(doubt).map(risk -> risk.remark().sentences()))
-                            .orElseGet(() -> Phrase.of("status.doubt.unread", name(part.part())));
+                            .orElseGet(() -> unread(part));
             case Doubt.CephUnasked(var members) ->
                     Phrase.of("status.doubt.ceph", Phrase.firstOf(members, MOST, ", "));
             case Doubt.InstanceStates(var instances) ->
@@ -50,6 +51,13 @@ public final class DoubtTexts {
                                     ", "),
                             instances.size());
         };
+    }
+
+    private static Phrase unread(UnreadPart part) {
+        var fact = Phrase.of("status.doubt.unread", name(part.part()));
+        return OversizeTexts.of(part.reason())
+                .<Phrase>map(cause -> new Phrase.Joined(" ", List.of(fact, cause)))
+                .orElse(fact);
     }
 
     private static Phrase name(UnreadPart.Part part) {
