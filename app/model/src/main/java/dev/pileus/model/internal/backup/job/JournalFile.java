@@ -1,6 +1,7 @@
 package dev.pileus.model.internal.backup.job;
 
 import dev.pileus.api.Json;
+import dev.pileus.base.internal.LimitedInput;
 import dev.pileus.base.internal.Retry;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.internal.DataIdentity;
@@ -76,7 +77,7 @@ record JournalFile(Path directory) {
     /// overwritten.
     Optional<Content> read() {
         try {
-            var tree = Json.mapper().readTree(Files.readAllBytes(path()));
+            var tree = Json.mapper().readTree(LimitedInput.document(path()));
             int version = tree.path("version").asInt(0);
             if (version < 1 || version > VERSION) {
                 throw new FailedException(
@@ -179,7 +180,7 @@ record JournalFile(Path directory) {
         return List.of(
                 Json.mapper()
                         .readValue(
-                                Files.readAllBytes(directory.resolve(run + ".json")),
+                                LimitedInput.document(directory.resolve(run + ".json")),
                                 Holding[].class));
     }
 

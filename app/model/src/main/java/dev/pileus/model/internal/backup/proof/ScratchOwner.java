@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.backup.proof;
 
+import dev.pileus.base.internal.LimitedInput;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.backup.store.BackupStore;
 import dev.pileus.model.internal.backup.worth.ProofResults;
@@ -24,7 +25,7 @@ record ScratchOwner(Path configuration, String cluster, String id) {
             if (Files.notExists(file)) {
                 AtomicFile.write(file, UUID.randomUUID().toString());
             }
-            return new ScratchOwner(configuration, cluster, Files.readString(file).strip());
+            return new ScratchOwner(configuration, cluster, LimitedInput.smallText(file).strip());
         } catch (IOException e) {
             throw ProofResults.failed(file, e);
         }

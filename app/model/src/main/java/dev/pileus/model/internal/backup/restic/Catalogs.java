@@ -1,5 +1,7 @@
 package dev.pileus.model.internal.backup.restic;
 
+import dev.pileus.base.internal.LimitedInput;
+import dev.pileus.model.internal.backup.store.BackupFiles;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -49,7 +51,9 @@ final class Catalogs {
     }
 
     private ResticCatalog load(Snapshot snapshot) throws IOException {
-        try (var input = new Download(store, snapshot, true)) {
+        try (var input =
+                new LimitedInput(
+                        new Download(store, snapshot, true), BackupFiles.DESCRIPTION_LIMIT)) {
             var catalog = ResticCatalog.read(input.readAllBytes());
             keep(snapshot, catalog);
             return catalog;

@@ -2,8 +2,8 @@ package dev.pileus.model.internal.backup.restic;
 
 import dev.pileus.api.Json;
 import dev.pileus.base.internal.DurableFiles;
+import dev.pileus.base.internal.LimitedInput;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +68,7 @@ record DraftJournal(Path file) {
     private Map<String, Set<String>> read() {
         var runs = new TreeMap<String, Set<String>>();
         try {
-            var tree = Json.mapper().readTree(Files.readAllBytes(file));
+            var tree = Json.mapper().readTree(LimitedInput.document(file));
             if (tree.path("version").asInt(0) == VERSION) {
                 runs.putAll(Json.mapper().treeToValue(tree, Content.class).runs());
             }

@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.backup.restic;
 
+import dev.pileus.base.internal.LimitedInput;
 import dev.pileus.base.internal.tar.TarReader;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -32,7 +33,7 @@ record ResticCatalog(Map<String, byte[]> files, Map<String, Part> parts) {
         var files = new HashMap<String, byte[]>();
         var tar = new TarReader(new ByteArrayInputStream(tarball));
         for (var entry = tar.next(); entry.isPresent(); entry = tar.next()) {
-            files.put(entry.get().name(), tar.readAllBytes());
+            files.put(entry.get().name(), new LimitedInput(tar, tarball.length).readAllBytes());
         }
         var list = Objects.requireNonNullElse(files.remove(PARTS), new byte[0]);
         var parts = new HashMap<String, Part>();

@@ -11,6 +11,7 @@ import dev.pileus.model.text.Phrase;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.util.HashMap;
@@ -83,7 +84,7 @@ record ResticFiles(ResticStore store, String name) implements BackupFiles {
     @Override
     public Optional<Phrase> checkDescription() {
         try (var input = new Download(store, snapshot(), false)) {
-            input.readAllBytes();
+            input.transferTo(OutputStream.nullOutputStream());
             return Optional.empty();
         } catch (IOException e) {
             return Optional.of(BackupVerifier.unreadable(location() + "/" + Snapshot.CATALOG, e));

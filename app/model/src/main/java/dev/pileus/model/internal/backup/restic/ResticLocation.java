@@ -1,10 +1,10 @@
 package dev.pileus.model.internal.backup.restic;
 
+import dev.pileus.base.internal.LimitedInput;
 import dev.pileus.model.internal.backup.store.BackupVerifier;
 import dev.pileus.model.internal.backup.store.StoreException;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -76,7 +76,7 @@ public record ResticLocation(String repository) {
             var text =
                     file.isEmpty()
                             ? environment.getOrDefault(ResticAccess.REPOSITORY, "")
-                            : Files.readString(Path.of(file));
+                            : LimitedInput.smallText(Path.of(file));
             return Optional.of(text.strip()).filter(one -> !one.isEmpty());
         } catch (IOException e) {
             throw new StoreException(BackupVerifier.unreadable(file, e));

@@ -2,6 +2,7 @@ package dev.pileus.model.internal.backup.restic;
 
 import dev.pileus.api.Json;
 import dev.pileus.base.internal.DurableFiles;
+import dev.pileus.base.internal.LimitedInput;
 import dev.pileus.model.internal.backup.store.OwnerFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +32,7 @@ record ResticNotes(Path workspace) {
         if (Files.notExists(file)) {
             DurableFiles.write(file, UUID.randomUUID().toString(), "rw-------");
         }
-        return Files.readString(file).strip();
+        return LimitedInput.smallText(file).strip();
     }
 
     DraftJournal drafts() {
@@ -72,7 +73,8 @@ record ResticNotes(Path workspace) {
     boolean lists(String name, String file) {
         try {
             var listed =
-                    Json.mapper().readTree(Files.readAllBytes(workspace.resolve("listing.json")));
+                    Json.mapper()
+                            .readTree(LimitedInput.document(workspace.resolve("listing.json")));
             return listed.path("version").asInt(0) == VERSION
                     && listed.path("backups")
                             .path(name)

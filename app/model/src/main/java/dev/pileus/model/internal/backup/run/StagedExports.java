@@ -1,6 +1,7 @@
 package dev.pileus.model.internal.backup.run;
 
 import dev.pileus.api.Json;
+import dev.pileus.base.internal.LimitedInput;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
@@ -132,7 +133,7 @@ record StagedExports(BackupStore store, ServerApi api, String cluster, InstantSo
     private Optional<Note> read(String name) throws IOException {
         try {
             return Optional.ofNullable(
-                    Json.mapper().readValue(Files.readAllBytes(file(name)), Note.class));
+                    Json.mapper().readValue(LimitedInput.document(file(name)), Note.class));
         } catch (JacksonException unfinished) {
             return Optional.empty();
         }

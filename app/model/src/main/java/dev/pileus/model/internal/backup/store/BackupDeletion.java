@@ -2,6 +2,7 @@ package dev.pileus.model.internal.backup.store;
 
 import dev.pileus.api.Json;
 import dev.pileus.base.internal.DurableFiles;
+import dev.pileus.base.internal.LimitedInput;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
@@ -60,12 +61,12 @@ public final class BackupDeletion {
             var manifest =
                     Json.mapper()
                             .readValue(
-                                    Files.readAllBytes(directory.resolve(BackupManifest.FILE)),
+                                    new FolderFiles(directory).readAll(BackupManifest.FILE),
                                     BackupManifest.class);
             return manifest != null && manifest.version() <= BackupManifest.VERSION
                     ? manifest.files()
                     : List.of();
-        } catch (NoSuchFileException | JacksonException unknown) {
+        } catch (NoSuchFileException | LimitedInput.LimitException | JacksonException unknown) {
             return List.of();
         }
     }

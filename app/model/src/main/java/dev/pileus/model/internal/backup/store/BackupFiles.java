@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.backup.store;
 
+import dev.pileus.base.internal.LimitedInput;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,6 +12,9 @@ import java.util.Optional;
 /// In reading, an [IOException] means that the data is damaged or missing, and can get the backup
 /// marked. Every other fault is a [StoreException].
 public interface BackupFiles {
+    /// The limit in bytes for a file that is read whole, as for a server's list of instances.
+    int DESCRIPTION_LIMIT = 256 << 20;
+
     /// Returns how messages and lists name the backup.
     String location();
 
@@ -19,7 +23,7 @@ public interface BackupFiles {
     InputStream open(String file) throws IOException;
 
     default byte[] readAll(String file) throws IOException {
-        try (var input = open(file)) {
+        try (var input = new LimitedInput(open(file), DESCRIPTION_LIMIT)) {
             return input.readAllBytes();
         }
     }

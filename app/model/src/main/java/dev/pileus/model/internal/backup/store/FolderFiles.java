@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.backup.store;
 
+import dev.pileus.base.internal.LimitedInput;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,6 +21,11 @@ record FolderFiles(Path directory) implements BackupFiles {
     @Override
     public InputStream open(String file) throws IOException {
         return Files.newInputStream(directory.resolve(file));
+    }
+
+    @Override
+    public byte[] readAll(String file) throws IOException {
+        return LimitedInput.bytes(directory.resolve(file), DESCRIPTION_LIMIT);
     }
 
     /// Also checks that no link leads out of the folder.

@@ -4,6 +4,7 @@ import dev.pileus.api.Certificate;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Image;
 import dev.pileus.api.Json;
+import dev.pileus.api.internal.LimitedParser;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.settings.ServerKeys;
 import dev.pileus.model.text.Phrase;
@@ -54,7 +55,7 @@ public record SavedSettings(
     public static SavedSettings read(StoredBackup backup) {
         var file = verified(backup, files(backup, FILE).getFirst());
         try {
-            var tree = Json.mapper().readTree(file.files().readAll(FILE));
+            var tree = LimitedParser.tree(file.files().readAll(FILE));
             int version = tree.path("version").asInt(0);
             if (version > VERSION) {
                 throw new FailedException(Phrase.of("backupsettings.newer", version));

@@ -1,6 +1,7 @@
 package dev.pileus.model.internal.backup.store;
 
 import dev.pileus.api.Json;
+import dev.pileus.api.internal.LimitedParser;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.text.Phrase;
@@ -95,7 +96,7 @@ public record StoredBackup(
                     .orElseGet(() -> unusable.apply(State.PARTIAL, Phrase.of("backup.partial")));
         }
         try {
-            var tree = Json.mapper().readTree(files.readAll(BackupManifest.FILE));
+            var tree = LimitedParser.tree(files.readAll(BackupManifest.FILE));
             int version = tree.path("version").asInt(0);
             if (version > BackupManifest.VERSION) {
                 return unusable.apply(State.NEWER, Phrase.of("backup.newer", version));

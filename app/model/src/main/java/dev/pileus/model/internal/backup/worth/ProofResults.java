@@ -1,6 +1,7 @@
 package dev.pileus.model.internal.backup.worth;
 
 import dev.pileus.api.Json;
+import dev.pileus.base.internal.LimitedInput;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.backup.store.BackupStore;
@@ -126,7 +127,7 @@ public record ProofResults(Path shared, Path local) {
     private static List<ProofResult> read(Path file) {
         try {
             return Files.exists(file)
-                    ? parse(file.toString(), Files.readAllBytes(file))
+                    ? parse(file.toString(), LimitedInput.document(file))
                     : List.of();
         } catch (IOException e) {
             throw failed(file, e);

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.text.Remark;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BackupFolderTest extends BackupStoreContract {
     @TempDir Path folder;
@@ -62,6 +65,23 @@ class BackupFolderTest extends BackupStoreContract {
 
         Files.createDirectory(folder.resolve("20260104T020000Z"));
         assertThat(repository.obstacle()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {BackupManifest.FILE, BackupDefinitions.FILE, ChecksumFile.NAME})
+    void listsABackupWithAHugeDescriptionAsDamaged(String name) throws IOException {
+        var older = Path.of(write(PROD, NOW, "web").location());
+        write(PROD, NOW.plusSeconds(60), "web");
+        try (var file = new RandomAccessFile(older.resolve(name).toFile(), "rw")) {
+            file.setLength(3L << 30);
+        }
+
+        var backups = store().list();
+
+        assertThat(backups)
+                .map(StoredBackup::state)
+                .containsExactly(StoredBackup.State.COMPLETE, StoredBackup.State.DAMAGED);
+        assertThat(backups.getLast().problems().toString()).contains("exports.file.large");
     }
 
     private Path foreign() {
