@@ -16,6 +16,7 @@ import dev.pileus.client.Pause;
 import java.io.FileDescriptor;
 import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.StandardCopyOption;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -108,4 +109,23 @@ class PlumbingRulesTest {
                     .should()
                     .callMethod(System.class, "getenv")
                     .because("ProcessVariables ignores case where the platform does");
+
+    /// The exceptions read a download that was limited, and files of the kernel.
+    @ArchTest
+    static final ArchRule filesAreReadWithALimit =
+            noClasses()
+                    .that()
+                    .resideInAnyPackage(
+                            "dev.pileus.model..",
+                            "dev.pileus.desktop..",
+                            "dev.pileus.command..",
+                            "dev.pileus.client..",
+                            "dev.pileus.trust..")
+                    .and(not(named("TextFile|DirectoryMounts")))
+                    .should()
+                    .accessTargetWhere(
+                            member(
+                                    Files.class,
+                                    "readAllBytes|readString|readAllLines|lines|newBufferedReader"))
+                    .because("LimitedInput refuses a file that would fill the memory");
 }
