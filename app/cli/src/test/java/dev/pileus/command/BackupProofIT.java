@@ -121,7 +121,7 @@ class BackupProofIT {
                             "such as host folders: default/plain.",
                             "Privileged in the backup, but tested unprivileged",
                             "default/uncheckable is not proven: started, check unfinished",
-                            "Check passed: 0. Only started: 1. Not proven: 3.");
+                            "Only started: 1. Not proven: 3.");
             assertThat(inventory(backups)).isEqualTo(before);
         }
     }

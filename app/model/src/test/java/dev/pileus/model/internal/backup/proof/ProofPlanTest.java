@@ -17,8 +17,11 @@ import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.text.Language;
+import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Remark;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -108,6 +111,16 @@ class ProofPlanTest {
 
         assertThat(Isolation.holds(wanted, wanted)).isTrue();
         assertThat(Isolation.holds(wanted, planner(nic).plan(nic).source())).isFalse();
+    }
+
+    @Test
+    void countsPassedChecksOnlyIfThereAreAny() {
+        var english = new Messages(Language.ENGLISH, Clock.systemUTC());
+
+        assertThat(english.text("proof.counts", 0, 2, 0))
+                .isEqualTo("Only started: 2. Not proven: 0.");
+        assertThat(english.text("proof.counts", 3, 2, 0))
+                .isEqualTo("Check passed: 3. Only started: 2. Not proven: 0.");
     }
 
     private ProofPlan plan(List<String> names) {
