@@ -38,13 +38,7 @@ class BackupResticIT {
 
     @Test
     void backsUpIntoARepositoryAndRestores() throws Exception {
-        // Stands in for the scheduler, whose job is enabled once its timer has been restarted.
-        var shell =
-                Files.writeString(
-                        nas.resolve("shell"),
-                        "#!/bin/sh\ncase $2 in cmp*) test -e \"$0.on\";; *restart*) touch \"$0.on\";; esac\n");
-        assertThat(shell.toFile().setExecutable(true)).isTrue();
-        System.setProperty(SystemJob.SHELL, shell.toString());
+        SampleBackups.standInForTheScheduler(nas);
         System.setProperty(LAUNCHER, "../../pileus");
         try (var cluster = IncusCluster.start(ClusterOptions.size(1));
                 var window = new LiveConsole(settings)) {

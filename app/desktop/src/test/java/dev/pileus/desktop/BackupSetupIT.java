@@ -12,6 +12,7 @@ import dev.pileus.model.internal.backup.job.BackupJob;
 import dev.pileus.model.internal.backup.job.BackupRequest;
 import dev.pileus.model.internal.backup.job.BackupSchedule;
 import dev.pileus.model.internal.backup.job.BackupSetup;
+import dev.pileus.model.internal.backup.job.SystemJob;
 import dev.pileus.model.internal.backup.retention.RetentionPolicy;
 import dev.pileus.model.internal.backup.run.BackupSettings;
 import dev.pileus.model.internal.backup.store.BackupFolder;
@@ -44,11 +45,13 @@ class BackupSetupIT {
     @AfterEach
     void forgetTheLauncher() {
         System.clearProperty(LAUNCHER);
+        System.clearProperty(SystemJob.SHELL);
     }
 
     @Test
     void addsASchedule() throws Exception {
         System.setProperty(LAUNCHER, "../../pileus");
+        SampleBackups.standInForTheScheduler(settings);
         try (var cluster = IncusCluster.start(ClusterOptions.size(1));
                 var window = new LiveConsole(settings)) {
             var saved =
@@ -103,7 +106,12 @@ class BackupSetupIT {
             window.click("#wizard-cancel");
 
             window.awaitSaid("Also scheduled");
+            window.awaitClickable("#backups-enable-2");
+            window.awaitSaid("Off");
             window.photographInAllLooks("backup-setup-several");
+            window.click("#backups-enable");
+            window.awaitSaid("Due every day at 02:00");
+            assertThat(job.systemJob("default").isEnabled()).hasValue(true);
             assertThat(job.journal().schedules())
                     .map(one -> one.setup().folder() + " " + one.setup().consistency().mode().id())
                     .containsExactly(nas + " snapshot", offsite + " pause");

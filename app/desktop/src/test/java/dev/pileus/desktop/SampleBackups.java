@@ -1,6 +1,9 @@
 package dev.pileus.desktop;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.pileus.base.internal.Sha256;
+import dev.pileus.model.internal.backup.job.SystemJob;
 import dev.pileus.model.internal.backup.store.BackupDefinitions;
 import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.model.internal.backup.store.BackupItem;
@@ -92,5 +95,15 @@ record SampleBackups(Path folder) {
         });
         window.robot().type(KeyCode.ENTER);
         window.awaitClickable("#backup-back");
+    }
+
+    /// Sets [SystemJob#SHELL] to a script whose jobs are enabled once a timer has been restarted.
+    static void standInForTheScheduler(Path folder) throws IOException {
+        var shell =
+                Files.writeString(
+                        folder.resolve("shell"),
+                        "#!/bin/sh\ncase $2 in cmp*) test -e \"$0.on\";; *restart*) touch \"$0.on\";; esac\n");
+        assertThat(shell.toFile().setExecutable(true)).isTrue();
+        System.setProperty(SystemJob.SHELL, shell.toString());
     }
 }

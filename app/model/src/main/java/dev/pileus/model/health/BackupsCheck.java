@@ -4,6 +4,7 @@ import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.internal.backup.job.BackupSetup;
 import dev.pileus.model.internal.backup.job.BackupStatus;
 import dev.pileus.model.internal.backup.job.RecordedRun;
+import dev.pileus.model.internal.backup.job.ScheduleStates;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.stream.Stream;
@@ -35,6 +36,7 @@ final class BackupsCheck implements HealthCheck {
                 checkAge(findings, status);
             }
             checkRuns(findings, status);
+            checkSchedule(findings, status);
         }
         known.ifPresent(status -> checkConsistency(run, status));
         if (schedules.isEmpty()) {
@@ -47,9 +49,18 @@ final class BackupsCheck implements HealthCheck {
     /// Reports the findings of one schedule, with its name if there are several.
     private record Findings(CheckRun run, BackupSetup setup, boolean named) {
         void warn(String subject, Phrase headline, Phrase evidence, String advice) {
+            add(Severity.WARNING, subject, headline, evidence, advice);
+        }
+
+        void add(
+                Severity severity,
+                String subject,
+                Phrase headline,
+                Phrase evidence,
+                String advice) {
             report(
                     run,
-                    Severity.WARNING,
+                    severity,
                     setup.name().equals(BackupSetup.DEFAULT)
                             ? subject
                             : setup.name() + "/" + subject,
@@ -103,7 +114,6 @@ final class BackupsCheck implements HealthCheck {
 
     private static void checkRuns(Findings findings, BackupStatus status) {
         var setup = findings.setup();
-        var now = findings.run().now();
         status.failure()
                 .ifPresent(failed -> {
                     var subject =
@@ -120,12 +130,29 @@ final class BackupsCheck implements HealthCheck {
                             failed.reason(),
                             failed.scheduled() ? "backupjob.health.job" : "backupjob.health.run");
                 });
+    }
+
+    private static void checkSchedule(Findings findings, BackupStatus status) {
+        var setup = findings.setup();
+        var now = findings.run().now();
         var since =
                 status.lastScheduled()
                         .map(RecordedRun::startedAt)
                         .filter(status.setUpAt()::isBefore)
                         .orElse(status.setUpAt());
-        if (since.plus(setup.maximumAge()).isBefore(now)) {
+        boolean overdue = since.plus(setup.maximumAge()).isBefore(now);
+        if (ScheduleStates.of(findings.run().image()).isOff(setup)) {
+            // An earlier version of the job, or another scheduler such as cron, may still start the
+            // runs.
+            boolean hasRecentRun = !overdue && since.isAfter(status.setUpAt());
+            findings.add(
+                    hasRecentRun ? Severity.NOTE : Severity.WARNING,
+                    "schedule",
+                    Phrase.of(
+                            setup.isTest() ? "backupjob.health.off.test" : "backupjob.health.off"),
+                    Phrase.of("backupjob.health.off.evidence"),
+                    "backupjob.health.enable");
+        } else if (overdue) {
             findings.warn(
                     "schedule",
                     Phrase.of(

@@ -70,6 +70,29 @@ record BackupActions(ClusterContext context, BackupBrowser browser, BackupJob jo
                 done -> new RestoreWorkflow(context, backup, item, done), this::propose);
     }
 
+    /// Enables the system's job for a saved schedule.
+    void enable(String schedule) {
+        if (context.plans().refuseIfReadOnly()) {
+            return;
+        }
+        var waiting = context.lifetime().child();
+        waiting.atEnd(context.shell().await(Phrase.of("backups.setup.enabling"))::close);
+        context.start(
+                "enable a schedule",
+                () -> {
+                    job.systemJob(schedule).enable();
+                    return schedule;
+                },
+                _ -> {
+                    waiting.close();
+                    browser.refresh();
+                },
+                failure -> {
+                    waiting.close();
+                    context.report(failure);
+                });
+    }
+
     void test(BackupSummary backup) {
         context.<Proposal>ask(
                 done -> new ProofWorkflow(context, backup, browser::read, done), this::propose);

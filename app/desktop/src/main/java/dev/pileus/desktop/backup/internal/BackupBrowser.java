@@ -16,7 +16,6 @@ import dev.pileus.model.text.Remark;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,9 +30,6 @@ final class BackupBrowser {
     private final ClusterContext context;
     private final Path configuration;
     private final InstantSource time;
-    private final BackupJob job;
-    private final ObjectProperty<Map<String, Boolean>> enabled =
-            new SimpleObjectProperty<>(Map.of());
     private final ObjectProperty<Shown> shown = new SimpleObjectProperty<>(new Shown.NoFolder());
     private final Map<String, List<Phrase>> damage = new ConcurrentHashMap<>();
     private Optional<String> folder = Optional.empty();
@@ -64,7 +60,6 @@ final class BackupBrowser {
     }
 
     BackupBrowser(ClusterContext context, BackupJob job) {
-        this.job = job;
         this.time = job.clock();
         this.context = context;
         this.configuration = job.configuration();
@@ -72,11 +67,6 @@ final class BackupBrowser {
 
     ObservableValue<Shown> shown() {
         return shown;
-    }
-
-    /// Returns by name whether each schedule is enabled; lacks those that have not been asked for.
-    ObservableValue<Map<String, Boolean>> enabled() {
-        return enabled;
     }
 
     Optional<String> folder() {
@@ -125,6 +115,9 @@ final class BackupBrowser {
     /// Sets whether the view is on the screen. A hidden view reads nothing.
     void setVisible(boolean now) {
         visible = now;
+        if (now) {
+            BackupWatch.refreshAll();
+        }
         read();
     }
 
@@ -136,13 +129,6 @@ final class BackupBrowser {
             var wanted = opened;
             reading = context.lifetime().child();
             context.tasks()
-                    .start(
-                            "ask the scheduler",
-                            reading,
-                            this::askScheduler,
-                            enabled::set,
-                            _ -> enabled.set(Map.of()));
-            context.tasks()
                     .<Shown>start(
                             "read backups",
                             reading,
@@ -150,15 +136,6 @@ final class BackupBrowser {
                             shown::set,
                             failure -> shown.set(new Shown.Unreadable(ErrorTexts.of(failure))));
         }
-    }
-
-    private Map<String, Boolean> askScheduler() throws InterruptedException {
-        var states = new HashMap<String, Boolean>();
-        for (var schedule : job.journal().schedules()) {
-            var name = schedule.setup().name();
-            states.put(name, job.systemJob(name).isEnabled());
-        }
-        return states;
     }
 
     private void turnTo(Optional<BackupSummary> backup) {

@@ -1,5 +1,6 @@
 package dev.pileus.desktop.backup.internal;
 
+import dev.pileus.model.internal.backup.job.ScheduleStates;
 import dev.pileus.desktop.backup.internal.BackupBrowser.Shown;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.content.Column;
@@ -71,19 +72,18 @@ final class BackupListPage {
         list = new VBox(8, copies.node(), folderLine(), table.node());
         VBox.setVgrow(list, Priority.ALWAYS);
         root = new VBox(14, heading(), status, invitation);
-        shown.follow(context.cluster().image().map(_ -> overview()), this::showOverview);
-        shown.follow(browser.enabled(), _ -> showOverview(overview()));
+        shown.follow(context.cluster().image().map(_ -> overview()), overview -> showOverview(overview, actions));
     }
 
     private Optional<BackupOverview> overview() {
         return BackupStatus.of(context.image())
                 .map(known ->
                         BackupOverview.of(
-                                known, browser.enabled().getValue(), messages.moments().now()));
+                                known, ScheduleStates.of(context.image()), messages.moments().now()));
     }
 
-    private void showOverview(Optional<BackupOverview> overview) {
-        status.getChildren().setAll(overview.map(one -> one.nodes(messages)).orElse(List.of()));
+    private void showOverview(Optional<BackupOverview> overview, BackupActions actions) {
+        status.getChildren().setAll(overview.map(one -> one.nodes(messages, actions::enable)).orElse(List.of()));
         Widgets.show(status, !status.getChildren().isEmpty());
         showFolder();
     }

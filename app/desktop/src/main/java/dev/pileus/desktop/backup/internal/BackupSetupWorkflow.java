@@ -293,7 +293,7 @@ final class BackupSetupWorkflow extends WizardWorkflow<BackupSetupWorkflow.Page>
                     return new Page.Written(page.name(), page.instructions(), true);
                 },
                 enabled -> {
-                    browser.read();
+                    browser.refresh();
                     show(enabled);
                 });
     }

@@ -5,7 +5,10 @@ import dev.pileus.model.health.CephSurvey;
 import dev.pileus.model.health.HealthChecks;
 import dev.pileus.model.health.MuteBook;
 import dev.pileus.model.health.internal.Assessment;
+import dev.pileus.model.internal.backup.job.BackupJournals;
 import dev.pileus.model.internal.backup.job.BackupStatus;
+import dev.pileus.model.internal.backup.job.ScheduleStates;
+import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.rolling.RollingRunner;
 import dev.pileus.model.services.internal.HostServices;
 import dev.pileus.model.store.FreshImage;
@@ -42,6 +45,10 @@ public record ClusterCheck(
             throws InterruptedException {
         var api = connection.api();
         var read = FreshImage.read(api, HealthChecks.PARTS, HealthChecks.MEMBER_TIMEOUT, time);
+        if (read.isRead()) {
+            var journal = new BackupJournals(directory).of(connection.current(), read);
+            read = Observations.add(read, ScheduleStates.ask(journal));
+        }
         var image =
                 RollingRunner.hosts(connection, directory, time)
                         .inform(

@@ -200,7 +200,7 @@ public record BackupJob(Path configuration, ClusterConnection connection, Clock 
         return new SystemJob(scheduler(journal(), name));
     }
 
-    private static SystemScheduler scheduler(BackupJournal journal, String name) {
+    static SystemScheduler scheduler(BackupJournal journal, String name) {
         return SystemScheduler.of(
                 ClientEnvironment.real().system(),
                 name.equals(BackupSetup.DEFAULT) ? journal.id() : journal.id() + "-" + name,

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Keeps the [BackupStatus] recent in a live image. Thread-safe.
+/// Keeps the [BackupStatus] and the [ScheduleStates] recent in a live image. Thread-safe.
 public final class BackupWatch implements AutoCloseable {
     private static final Set<BackupWatch> OPEN = ConcurrentHashMap.newKeySet();
 
@@ -46,7 +46,9 @@ public final class BackupWatch implements AutoCloseable {
     private void read() {
         var now = image;
         if (now.isRead()) {
-            sink.observe(journals.of(connection.current(), now).status());
+            var journal = journals.of(connection.current(), now);
+            sink.observe(journal.status());
+            sink.observe(ScheduleStates.ask(journal));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.backup.job;
 
+import dev.pileus.base.internal.ProgramResult;
 import dev.pileus.base.internal.Subprocess;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.text.Phrase;
@@ -8,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
 
 /// Runs the commands for a saved schedule that users could also type. Methods block.
 public final class SystemJob {
@@ -17,15 +19,25 @@ public final class SystemJob {
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
+    /// Matches what `systemctl` and `launchctl` print outside of the user's session, as under cron.
+    private static final Pattern NO_SESSION =
+            Pattern.compile("Failed to connect to|Could not find domain|Domain does not support");
+
     private final SystemScheduler scheduler;
 
     SystemJob(SystemScheduler scheduler) {
         this.scheduler = scheduler;
     }
 
-    /// Returns false also if the scheduler cannot be asked.
-    public boolean isEnabled() throws InterruptedException {
-        return failure(scheduler.query()).isEmpty();
+    /// Returns whether the job is enabled as it was saved; empty if the scheduler cannot be asked.
+    public Optional<Boolean> isEnabled() throws InterruptedException {
+        try {
+            var answer = run(scheduler.query());
+            return Optional.of(answer.succeeded())
+                    .filter(enabled -> enabled || !NO_SESSION.matcher(answer.output()).find());
+        } catch (IOException | TimeoutException unanswered) {
+            return Optional.empty();
+        }
     }
 
     /// Enables the job, and asks the scheduler whether that has worked.
@@ -46,17 +58,21 @@ public final class SystemJob {
     }
 
     private Optional<String> failure(String command) throws InterruptedException {
-        var words =
-                scheduler instanceof WindowsTask
-                        ? List.of("cmd.exe", "/d", "/v:off", "/s", "/c", '"' + command + '"')
-                        : List.of(System.getProperty(SHELL, "/bin/sh"), "-c", command);
         try {
-            var result =
-                    Subprocess.start(new ProcessBuilder(words).redirectErrorStream(true))
-                            .await(PATIENCE);
+            var result = run(command);
             return result.succeeded() ? Optional.empty() : Optional.of(result.output().strip());
         } catch (IOException | TimeoutException e) {
             return Optional.of(e.toString());
         }
+    }
+
+    private ProgramResult run(String command)
+            throws IOException, TimeoutException, InterruptedException {
+        var words =
+                scheduler instanceof WindowsTask
+                        ? List.of("cmd.exe", "/d", "/v:off", "/s", "/c", '"' + command + '"')
+                        : List.of(System.getProperty(SHELL, "/bin/sh"), "-c", command);
+        return Subprocess.start(new ProcessBuilder(words).redirectErrorStream(true))
+                .await(PATIENCE);
     }
 }

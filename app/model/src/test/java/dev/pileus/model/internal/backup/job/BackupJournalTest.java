@@ -132,6 +132,36 @@ class BackupJournalTest {
     }
 
     @Test
+    void warnsAtOnceOfAScheduleThatIsOffUnlessItsRunsStart() throws IOException {
+        var setup = journal.requireSetup();
+        journal.remove(setup.name());
+        journal.save(setup, NOW.minus(Duration.ofHours(3)));
+        record(write(folder, 2, "web"), false);
+
+        assertThat(findingsWith(Map.of())).isEmpty();
+        assertThat(findingsWith(Map.of("default", true))).isEmpty();
+        assertThat(findingsWith(Map.of("default", false)))
+                .containsExactly("WARNING The backup schedule is off");
+        record(write(folder, 1, "web"), true);
+        assertThat(findingsWith(Map.of("default", false)))
+                .containsExactly("NOTE The backup schedule is off");
+    }
+
+    private List<String> findingsWith(Map<String, Boolean> enabled) {
+        var image =
+                Observations.add(Scene.of(Software.INCUS_NEWEST, "m1").image(), journal.status());
+        return HealthChecks.assess(
+                        Observations.add(image, new ScheduleStates(enabled)),
+                        HealthSurvey.NONE,
+                        NOW)
+                .findings()
+                .stream()
+                .filter(finding -> finding.code().name().equals("BACKUPS"))
+                .map(finding -> finding.severity() + " " + ENGLISH.text(finding.headline()))
+                .toList();
+    }
+
+    @Test
     void notesWhatWasLastReadWhileRunning() throws IOException {
         var backup = write(folder, 2, "web", "db");
         var plain = backup.manifest().orElseThrow();

@@ -38,11 +38,11 @@ class SystemJobTest {
 
     @Test
     void isEnabledOnlyWithTheFilesLastWritten() throws Exception {
-        assertThat(job.isEnabled()).isFalse();
+        assertThat(job.isEnabled()).hasValue(false);
         job.enable();
-        assertThat(job.isEnabled()).isTrue();
+        assertThat(job.isEnabled()).hasValue(true);
         Files.writeString(home.resolve("job.timer"), "03:00");
-        assertThat(job.isEnabled()).isFalse();
+        assertThat(job.isEnabled()).hasValue(false);
     }
 
     @Test
@@ -52,6 +52,14 @@ class SystemJobTest {
         assertThatThrownBy(job::enable)
                 .hasMessageContaining("systemctl --user enable job.timer")
                 .hasMessageContaining("no bus");
+    }
+
+    @Test
+    void isNotCalledOffWhereTheSchedulerCannotBeAsked() throws Exception {
+        job.enable();
+        script("systemctl", "echo 'Failed to connect to bus: No medium found' >&2; exit 1");
+
+        assertThat(job.isEnabled()).isEmpty();
     }
 
     private Path script(String name, String text) throws IOException {
