@@ -60,6 +60,8 @@ class BackupProofViewIT {
             window.awaitSaid("started, check passed");
             window.awaitSaid("started, check failed");
             window.awaitSaid("1 of 2 failed");
+            cluster.client("init", "--empty", "new");
+            window.awaitSaid("No backup");
             inspect(window, "tested");
             assertThat(cluster.client("project", "list", "-f", "csv"))
                     .doesNotContain("pileus-test");

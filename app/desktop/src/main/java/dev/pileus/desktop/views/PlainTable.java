@@ -8,6 +8,7 @@ import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
@@ -30,6 +31,7 @@ public final class PlainTable<T> {
     private final TableView<T> view = new TableView<>();
     private final ObservableList<T> rows = FXCollections.observableArrayList();
     private final ColumnFit fit;
+    private Predicate<T> hasLinks = _ -> true;
 
     /// Creates an empty table.
     ///
@@ -96,8 +98,13 @@ public final class PlainTable<T> {
                 });
     }
 
+    /// Leaves the other rows without links and action. Must be called before rows are shown.
+    public void linkOnly(Predicate<T> wanted) {
+        hasLinks = wanted;
+    }
+
     private Optional<T> selected() {
-        return Optional.ofNullable(view.getSelectionModel().getSelectedItem());
+        return Optional.ofNullable(view.getSelectionModel().getSelectedItem()).filter(hasLinks);
     }
 
     private TableColumn<T, T> links(String id, String title, Consumer<T> action) {
@@ -111,7 +118,8 @@ public final class PlainTable<T> {
                     Widgets.link(
                             view.getId() + "-" + id, title, () -> action.accept(cell.getItem()));
             link.setFocusTraversable(false);
-            cell.graphicProperty().bind(cell.itemProperty().map(_ -> link));
+            cell.graphicProperty()
+                    .bind(cell.itemProperty().map(row -> hasLinks.test(row) ? link : null));
             return cell;
         });
         return column;

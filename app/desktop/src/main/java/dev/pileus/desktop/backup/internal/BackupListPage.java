@@ -1,6 +1,5 @@
 package dev.pileus.desktop.backup.internal;
 
-import dev.pileus.model.internal.backup.job.ScheduleStates;
 import dev.pileus.desktop.backup.internal.BackupBrowser.Shown;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.content.Column;
@@ -10,6 +9,7 @@ import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.views.PlainTable;
 import dev.pileus.model.internal.backup.job.BackupSetup;
 import dev.pileus.model.internal.backup.job.BackupStatus;
+import dev.pileus.model.internal.backup.job.ScheduleStates;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.backup.worth.BackupSummary;
 import dev.pileus.model.store.Entity;
@@ -67,23 +67,30 @@ final class BackupListPage {
                         messages.text("backups.folder.own"),
                         () -> ownFolder().ifPresent(browser::list));
         invitation = invitation();
-        copies = new CopiesTable(actions, messages);
+        copies = new CopiesTable(actions, messages, shown);
         test = button("backups-test", "backups.do.test");
         list = new VBox(8, copies.node(), folderLine(), table.node());
         VBox.setVgrow(list, Priority.ALWAYS);
         root = new VBox(14, heading(), status, invitation);
-        shown.follow(context.cluster().image().map(_ -> overview()), overview -> showOverview(overview, actions));
+        shown.follow(
+                context.cluster().image().map(_ -> overview()),
+                overview -> showOverview(overview, actions));
     }
 
     private Optional<BackupOverview> overview() {
         return BackupStatus.of(context.image())
                 .map(known ->
                         BackupOverview.of(
-                                known, ScheduleStates.of(context.image()), messages.moments().now()));
+                                known,
+                                ScheduleStates.of(context.image()),
+                                messages.moments().now()));
     }
 
     private void showOverview(Optional<BackupOverview> overview, BackupActions actions) {
-        status.getChildren().setAll(overview.map(one -> one.nodes(messages, actions::enable)).orElse(List.of()));
+        status.getChildren()
+                .setAll(
+                        overview.map(one -> one.nodes(messages, actions::enable))
+                                .orElse(List.of()));
         Widgets.show(status, !status.getChildren().isEmpty());
         showFolder();
     }
@@ -102,7 +109,7 @@ final class BackupListPage {
                         ? found
                         : new Shown.Listed(List.of(), List.of(), Optional.empty());
         table.show(listed.backups());
-        copies.show(listed.copies(), listed.unread());
+        copies.show(now);
         Widgets.show(test, browser.current().isPresent());
         table.node()
                 .setPlaceholder(

@@ -1,41 +1,55 @@
 package dev.pileus.desktop.backup.internal;
 
+import dev.pileus.desktop.backup.internal.BackupBrowser.Shown;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.content.Column;
+import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.views.PlainTable;
+import dev.pileus.model.internal.backup.job.BackupStatus;
+import dev.pileus.model.internal.backup.proof.InstanceCoverage;
 import dev.pileus.model.internal.backup.proof.NewestCopy;
 import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/// Draws for each instance its newest copy, how that was read, and its last restore test.
+/// Draws for each instance its newest copy, how that was read, and its last restore test. Those
+/// without a backup come first.
 final class CopiesTable {
     private final Messages messages;
-    private final PlainTable<NewestCopy> table;
+    private final PlainTable<InstanceCoverage> table;
+    private final ClusterContext context;
     private final Label remedy;
     private final Label fault = Widgets.uncut("", "quiet-text");
     private final VBox root;
+    private Optional<List<NewestCopy>> listed = Optional.empty();
 
-    CopiesTable(BackupActions actions, Messages messages) {
+    CopiesTable(BackupActions actions, Messages messages, Lifetime shown) {
+        context = actions.context();
         this.messages = messages;
         table =
                 new PlainTable<>(
                         "backup-copies",
                         columns(),
                         Phrase.of("backups.restore"),
-                        copy -> actions.restore(copy.backup(), Optional.of(copy.item())),
+                        ofCopy(copy -> actions.restore(copy.backup(), Optional.of(copy.item()))),
                         messages);
         table.addLink(
                 "files",
                 messages.text("putback.browse"),
-                copy -> ArchiveView.browse(actions.context(), copy.backup(), copy.item()));
+                ofCopy(copy -> ArchiveView.browse(context, copy.backup(), copy.item())));
+        table.linkOnly(row -> row.copy().isPresent());
         table.node().setAccessibleText(messages.text("proof.copies"));
         table.node().getStyleClass().remove("keyboard-home");
         remedy = Widgets.uncut(messages.text("proof.capture.remedy"), "quiet-text");
@@ -43,30 +57,72 @@ final class CopiesTable {
         fault.setGraphic(Widgets.dot(Tone.DANGER));
         root = Widgets.styled(new VBox(6, table.node(), remedy, fault), "backup-copies");
         VBox.setVgrow(root, Priority.ALWAYS);
+        shown.follow(context.cluster().image().map(ClusterImage::instances), _ -> showRows());
     }
 
     Node node() {
         return root;
     }
 
-    /// Shows the copies, or hides the table if there is none.
-    ///
-    /// @param unread why the results of the tests are missing
-    void show(List<NewestCopy> copies, Optional<Phrase> unread) {
-        table.show(copies);
+    /// Shows the instances of a store that has been listed, and otherwise hides the table.
+    void show(Shown now) {
+        var content =
+                now instanceof Shown.Listed found
+                        ? Optional.of(found)
+                        : Optional.<Shown.Listed>empty();
+        listed = content.map(Shown.Listed::copies);
+        var unread = content.flatMap(Shown.Listed::unread);
         fault.setText(unread.map(messages::text).orElse(""));
         Widgets.show(fault, unread.isPresent());
-        Widgets.show(remedy, !copies.stream().allMatch(CopiesTable::isOneMoment));
-        Widgets.show(root, !copies.isEmpty());
+        Widgets.show(remedy, !listed.orElse(List.of()).stream().allMatch(CopiesTable::isOneMoment));
+        showRows();
     }
 
-    private static List<Column<NewestCopy>> columns() {
+    private void showRows() {
+        var image = context.image();
+        var recorded =
+                BackupStatus.of(image)
+                        .map(status -> status.inventory().copies().keySet())
+                        .orElse(Set.of());
+        var rows =
+                listed.map(copies -> InstanceCoverage.of(image.instances(), copies, recorded))
+                        .orElse(List.of());
+        table.show(rows);
+        Widgets.show(root, !rows.isEmpty());
+    }
+
+    private static Consumer<InstanceCoverage> ofCopy(Consumer<NewestCopy> action) {
+        return row -> row.copy().ifPresent(action);
+    }
+
+    private static List<Column<InstanceCoverage>> columns() {
         return List.of(
-                Column.word("name", one -> one.item().title(), one -> one.item().label()),
-                Column.word("copy", CopiesTable::taken, _ -> ""),
-                Column.word("consistency", CopiesTable::capture, _ -> "")
-                        .dotted(one -> isOneMoment(one) ? Tone.OK : Tone.CAUTION),
-                Column.word("test", NewestCopy::lastTest, _ -> "").dotted(NewestCopy::testTone));
+                Column.word("name", row -> Phrase.verbatim(row.label()), InstanceCoverage::label),
+                Column.word("copy", CopiesTable::newest, _ -> "")
+                        .dotted(row ->
+                                row.copy().isPresent() || row.elsewhere()
+                                        ? Tone.NEUTRAL
+                                        : Tone.DANGER),
+                detail(
+                        "consistency",
+                        CopiesTable::capture,
+                        copy -> isOneMoment(copy) ? Tone.OK : Tone.CAUTION),
+                detail("test", NewestCopy::lastTest, NewestCopy::testTone));
+    }
+
+    /// Returns a column that shows a dash for an instance without a copy.
+    private static Column<InstanceCoverage> detail(
+            String id, Function<NewestCopy, Phrase> text, Function<NewestCopy, Tone> tone) {
+        return Column.<InstanceCoverage>word(
+                        id, row -> row.copy().map(text).orElse(Phrase.verbatim("—")), _ -> "")
+                .dotted(row -> row.copy().map(tone).orElse(Tone.NEUTRAL));
+    }
+
+    private static Phrase newest(InstanceCoverage row) {
+        return row.copy()
+                .map(CopiesTable::taken)
+                .orElseGet(() ->
+                        Phrase.of(row.elsewhere() ? "proof.copy.elsewhere" : "proof.copy.none"));
     }
 
     private static Phrase taken(NewestCopy copy) {
