@@ -7,7 +7,6 @@ import dev.pileus.domain.Interrupts;
 import dev.pileus.domain.options.VolumeSizes;
 import dev.pileus.domain.storage.Inventory;
 import dev.pileus.domain.storage.LocalPools;
-import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.PoolVolume;
 import dev.pileus.domain.storage.VolumeCopier;
 import dev.pileus.domain.storage.VolumeDriver;
@@ -75,17 +74,9 @@ public final class InstanceVolumes {
         return new InstanceVolume(whole(instance).mount());
     }
 
-    /// Refuses a volume name for an instance if a shared pool already has that volume. It may be
-    /// the disk of an instance whose member was removed by force, and would be overwritten.
-    ///
-    /// @throws ApiException 409
-    public static void requireNoOrphan(PoolVolume volume) {
-        if (volume.has(PoolFeature.SHARED) && volume.exists()) {
-            throw new ApiException(
-                    409,
-                    "Storage pool \"%s\" already holds a disk \"%s\" that belongs to no instance of this cluster: choose another name, or remove that disk from the storage"
-                            .formatted(volume.pool(), volume.name().name()));
-        }
+    /// Returns the temporary volume in which an instance's new files are prepared.
+    public PoolVolume incoming(StoredInstance instance) {
+        return of(instance).temporary(VolumeName.Purpose.INCOMING, instance.id());
     }
 
     /// Returns the directory that is an instance's `/` while its volume is mounted.

@@ -45,7 +45,8 @@ public final class IncomingCopies {
     /// They get a temporary name, since another instance on this member may have the same name
     /// until the commit.
     ///
-    /// @throws ApiException 404 if the migration is unknown or was aborted
+    /// @throws ApiException 404 if the migration is unknown or was aborted, 409 if the pool already
+    ///   holds a volume of the instance's name
     public void receive(ReceiveFiles part, InputStream stream) throws InterruptedException {
         if (!part.snapshot().isEmpty() && !SNAPSHOT.matcher(part.snapshot()).matches()) {
             throw new ApiException(400, "Invalid snapshot name");
@@ -61,12 +62,14 @@ public final class IncomingCopies {
     private void store(InstanceCopy copy, ReceiveFiles part, InputStream stream)
             throws InterruptedException {
         try {
-            var staged = VolumeMoves.aside(copy.instance(), volumes.of(copy.pool(), copy.handle()));
+            var volume = volumes.of(copy.pool(), copy.handle());
+            var staged = VolumeMoves.aside(copy.instance(), volume);
             var settings =
                     database.read(reader -> Instances.find(reader, copy.instance()))
                             .map(volumes::settings)
                             .orElse(VolumeSettings.DEFAULT);
             if (part.first()) {
+                volume.requireFree();
                 staged.createToFill(settings);
             }
             differences.receive(staged, part.snapshot(), stream);

@@ -191,7 +191,7 @@ public final class InstanceMigration {
     private void putBack(Held held, StoredInstance instance) {
         try {
             if (database.readLatest(reader -> Instances.find(reader, instance.id()))
-                    .filter(now -> now.member() == here.id())
+                    .filter(now -> now.member() == here.id() && now.whole())
                     .isPresent()) {
                 moves.finish(held, volumes.of(instance), List.of());
             }

@@ -66,7 +66,7 @@ public final class OutgoingCopies {
             TransferProgress progress,
             Shutdown shutdown)
             throws InterruptedException {
-        var volume = volumes.whole(instance);
+        var volume = instance.whole() ? volumes.whole(instance) : volumes.incoming(instance);
         progress.expect(volume.usage(VolumeDriver.CURRENT).used());
         var parts = new Parts(attempt, target, progress);
         try (var outgoing = differences.toEmpty()) {

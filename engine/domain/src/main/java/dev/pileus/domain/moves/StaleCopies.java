@@ -17,6 +17,7 @@ import dev.pileus.domain.peers.Peers;
 import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.PoolVolume;
 import dev.pileus.domain.storage.SharedPools;
+import dev.pileus.domain.storage.UnknownData;
 import dev.pileus.domain.storage.VolumeMoves;
 import java.util.List;
 import java.util.Optional;
@@ -75,11 +76,11 @@ public final class StaleCopies {
                 attempt(copy);
             }
         }
-        deleteOrphans();
+        clearOrphans();
     }
 
-    /// Deletes temporary volumes that belong to no instance or copy on this member.
-    private void deleteOrphans() throws InterruptedException {
+    /// Clears temporary volumes that belong to no instance or copy on this member.
+    private void clearOrphans() throws InterruptedException {
         var temporary = volumes.inventory(database.read(this::localPools)).temporary();
         for (var owned : temporary.entrySet()) {
             // Decides under the instance's lock, which a migration needs to write the volume.
@@ -90,7 +91,7 @@ public final class StaleCopies {
                                 reader ->
                                         CopiesRepository.hasFilesOn(
                                                 reader, held.row(), here.id()))) {
-                            owned.getValue().forEach(PoolVolume::delete);
+                            owned.getValue().forEach(UnknownData::clearOrphan);
                         }
                     });
         }

@@ -11,10 +11,17 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// A volume in one of this member's pools, which need not exist. Methods that have a namesake in
 /// [VolumeDriver] are described there. Two objects are equal if pool and name are.
+///
+/// Creating or renaming replaces only a volume with a temporary name. Under any other name, an
+/// existing volume is refused with 409, since the database may be older than the pool.
 public final class PoolVolume {
+    private static final Logger LOG = LoggerFactory.getLogger(PoolVolume.class);
+
     private final String pool;
     private final VolumeDriver driver;
     private final VolumeName name;
@@ -75,14 +82,47 @@ public final class PoolVolume {
         return driver.snapshots(name);
     }
 
-    /// Creates the volume empty, replacing an existing one.
+    public String location(String snapshot) {
+        return driver.location(name, snapshot);
+    }
+
+    /// Checks that the pool holds nothing under this name, which the database has found free. In a
+    /// `dir` or `btrfs` pool, snapshots can exist without their volume.
+    ///
+    /// @throws ApiException 409
+    public void requireFree() {
+        if (exists()) {
+            throw occupied(VolumeDriver.CURRENT);
+        }
+        var snapshots = snapshots();
+        if (!snapshots.isEmpty()) {
+            throw occupied(snapshots.getFirst());
+        }
+    }
+
+    private ApiException occupied(String snapshot) {
+        return new ApiException(
+                409,
+                "Storage pool \"%s\" already holds %s, which belongs to no instance or volume in the database. Choose another name, or save that data and remove it from the pool"
+                        .formatted(pool, location(snapshot)));
+    }
+
+    private void makeRoom() {
+        if (name.isTemporary()) {
+            delete();
+        } else {
+            requireFree();
+        }
+    }
+
+    /// Creates the volume empty.
     public void create(VolumeSettings settings) {
-        delete();
+        makeRoom();
         driver.create(name, settings);
     }
 
-    /// Creates the volume empty before files are copied into it, replacing an existing one. If the
-    /// driver has soft quotas, the size limit is set only afterwards, by [#filled].
+    /// Creates the volume empty before files are copied into it. If the driver has soft quotas, the
+    /// size limit is set only afterwards, by [#filled].
     public void createToFill(VolumeSettings settings) {
         create(driver.hasSoftQuotas() ? VolumeSettings.DEFAULT : settings);
     }
@@ -113,7 +153,7 @@ public final class PoolVolume {
         }
     }
 
-    /// Creates the volume with the files of another one in any pool, replacing an existing one.
+    /// Creates the volume with the files of another one in any pool.
     ///
     /// @param snapshot may be [VolumeDriver#CURRENT]
     public void createFrom(PoolVolume source, String snapshot, VolumeSettings settings)
@@ -123,14 +163,14 @@ public final class PoolVolume {
             copyFrom(source, snapshot, VolumeDriver.CURRENT);
             return;
         }
-        delete();
+        makeRoom();
         driver.clone(source.name, snapshot, name);
         if (settings.size() > 0) {
             resize(settings.size());
         }
     }
 
-    /// Creates the volume as a copy of another one in any pool, replacing an existing one.
+    /// Creates the volume as a copy of another one in any pool.
     ///
     /// @param snapshots the snapshots to copy as well, oldest first
     public void createCopyOf(PoolVolume source, List<String> snapshots, VolumeSettings settings)
@@ -161,16 +201,23 @@ public final class PoolVolume {
         }
     }
 
-    /// Renames the volume if it exists, replacing the target.
+    /// Creates the volume empty if only its snapshots exist, so that they can be renamed with it.
+    void adoptSnapshots() {
+        if (!exists()) {
+            driver.create(name, VolumeSettings.DEFAULT);
+        }
+    }
+
+    /// Renames the volume if it exists.
     ///
-    /// @param target in the same pool; it or this volume has a temporary name
+    /// @param target in the same pool
     public void moveTo(PoolVolume target) {
         if (!target.pool.equals(pool)) {
             throw new IllegalArgumentException(target + " is not in the pool of " + this);
         }
         if (exists()) {
             if (target.exists()) {
-                target.delete();
+                target.makeRoom();
             }
             driver.rename(name, target.name);
         }
@@ -185,6 +232,21 @@ public final class PoolVolume {
 
     public void delete() {
         driver.delete(name);
+    }
+
+    /// Deletes the volume under a name that tells recovery to complete the deletion.
+    ///
+    /// @param row the owner's ID in the database
+    public void discard(long row) {
+        var discarded = temporary(VolumeName.Purpose.DISCARDED, row);
+        try {
+            moveTo(discarded);
+        } catch (ApiException e) {
+            // A full pool may refuse a rename, and still allow the deletion.
+            LOG.info("Deletes {} under its own name: {}", this, e.text());
+        }
+        delete();
+        discarded.delete();
     }
 
     public void snapshot(String snapshot) throws InterruptedException {

@@ -12,9 +12,9 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Deletes the temporary volumes in shared pools whose instance or custom volume has been deleted
-/// from the database. The member that deleted the row normally deletes the volume too, so each is
-/// kept for ten minutes first. Not thread-safe.
+/// Clears the temporary volumes in shared pools whose instance or custom volume has no row, by
+/// [UnknownData#clearOrphan]. A member that deletes a row normally deletes the volume too, so each
+/// is left for ten minutes first. Not thread-safe.
 public final class SharedOrphans {
     private static final Logger LOG = LoggerFactory.getLogger(SharedOrphans.class);
     private static final Duration GRACE = Duration.ofMinutes(10);
@@ -67,7 +67,7 @@ public final class SharedOrphans {
                 // Needs no confirmation: an orphan never gets another owner.
                 orphan.fence(() -> {});
             }
-            orphan.delete();
+            UnknownData.clearOrphan(orphan);
         } catch (ApiException e) {
             LOG.warn("Cannot delete the leftover volume {}: {}", orphan, e.text());
         }

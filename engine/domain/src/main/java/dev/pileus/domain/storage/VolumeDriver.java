@@ -56,9 +56,10 @@ public interface VolumeDriver {
         }
     }
 
-    /// Renames a volume with its snapshots, unmounting it first if necessary. Either `from` or `to`
-    /// is a temporary name. If the daemon dies half way, a volume with the temporary name exists;
-    /// renaming it to the permanent name puts the volume and all its snapshots under that name.
+    /// Renames a volume with its snapshots, unmounting it first if necessary. If `from` or `to` is
+    /// a temporary name and the daemon dies half way, a volume with the temporary name exists;
+    /// renaming it to the permanent name puts the volume and all its snapshots under that name. Any
+    /// other interrupted call can be repeated.
     ///
     /// @param to must not exist
     void rename(VolumeName from, VolumeName to);
@@ -91,6 +92,12 @@ public interface VolumeDriver {
     /// Returns the directory that shows a volume's files while it is mounted. Does not access the
     /// host.
     Path path(VolumeName volume);
+
+    /// Returns the name by which the host's own tools know an existing volume or snapshot, such as
+    /// a path or a dataset.
+    ///
+    /// @param snapshot may be [#CURRENT]
+    String location(VolumeName volume, String snapshot);
 
     /// Returns whether [#path] shows the volume's files now. Takes no more than a few system calls.
     boolean isMounted(VolumeName volume);

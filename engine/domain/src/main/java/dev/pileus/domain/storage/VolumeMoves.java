@@ -115,15 +115,22 @@ public final class VolumeMoves {
             finish(held, volume, List.of());
             throw refused;
         }
-        aside(held.row(), volume).delete();
+        aside(held.row(), volume).discard(held.row());
     }
 
     /// Completes a move: gives the temporary volume its final name and deletes leftover copies.
+    /// Another volume that has that name is kept, since it is too late to refuse the move.
     ///
     /// @param place the volume's pool and name according to the database
     /// @param others its other possible sources and targets
     public void finish(Held held, PoolVolume place, Collection<PoolVolume> others) {
-        aside(held.row(), place).moveTo(place);
+        var moved = aside(held.row(), place);
+        if (moved.exists()) {
+            if (place.exists()) {
+                UnknownData.keep(place);
+            }
+            moved.moveTo(place);
+        }
         var elsewhere =
                 others.stream().filter(other -> !other.pool().equals(place.pool())).toList();
         if (!elsewhere.isEmpty() && place.exists()) {

@@ -39,7 +39,9 @@ public record VolumeName(Kind kind, String name) {
 
         /// Marks the empty volume that holds a root disk's own quota while that is raised for a
         /// start.
-        QUOTA;
+        QUOTA,
+        /// Marks a volume whose deletion has been committed.
+        DISCARDED;
 
         /// Returns the temporary name `.PURPOSE.ROW`. It holds the database row ID of the instance,
         /// volume or snapshot, so that it is still found after a rename.

@@ -14,6 +14,7 @@ import dev.pileus.domain.members.MembersReader;
 import dev.pileus.domain.projects.ProjectRoom;
 import dev.pileus.domain.projects.Projects;
 import dev.pileus.domain.storage.PoolFeature;
+import dev.pileus.domain.storage.UnknownData;
 import dev.pileus.domain.storage.VolumeMoves;
 import dev.pileus.domain.storage.internal.ImportQuota;
 import java.time.InstantSource;
@@ -48,35 +49,50 @@ public final class IncompleteVolumes {
         this.moves = new VolumeMoves(database);
     }
 
-    /// Creates a new volume's files under its lock and marks it complete. Deletes the volume on
-    /// failure.
+    /// Creates a new volume's files under its lock and marks it complete. On failure, deletes the
+    /// row and the files that were created.
+    ///
+    /// @param filling creates the [CustomVolumes#incoming] volume
     void fill(StoredVolume volume, KeyedLocks.Job<RuntimeException> filling) {
-        work.aloneOrFail(
-                volume.id(),
-                held -> {
-                    try {
-                        filling.run(held);
-                        database.change(reader ->
-                                VolumesRepository.whole(VolumesService.again(reader, volume)));
-                    } catch (RuntimeException | InterruptedException e) {
-                        undo(held, volume);
-                        throw e;
-                    }
-                });
+        work.aloneOrFail(volume.id(), held -> fill(held, volume, filling));
         events.publish(volume.event("storage-volume-created", here));
     }
 
-    private void undo(Held held, StoredVolume volume) {
+    private void fill(Held held, StoredVolume volume, KeyedLocks.Job<RuntimeException> filling)
+            throws InterruptedException {
+        var placed = false;
+        try {
+            var files = places.of(volume);
+            UnknownData.keepPredecessors(held.row(), files);
+            files.requireFree();
+            filling.run(held);
+            places.incoming(volume).moveTo(files);
+            placed = true;
+            database.change(
+                    reader -> VolumesRepository.whole(VolumesService.again(reader, volume)));
+        } catch (RuntimeException | InterruptedException e) {
+            undo(held, volume, placed);
+            throw e;
+        }
+    }
+
+    /// Deletes a volume whose creation has failed.
+    ///
+    /// @param placed whether the files under its name are those of this creation
+    private void undo(Held held, StoredVolume volume, boolean placed) {
         if (places.of(volume).has(PoolFeature.SHARED)) {
             // Aborts the cleanup if another member has taken the volume over, since the name may
             // belong to a new volume by then.
             var _ = database.readLatest(reader -> VolumesService.again(reader, volume));
         }
         places.incoming(volume).delete();
-        moves.remove(
-                held,
-                places.of(volume),
-                reader -> VolumesRepository.delete(VolumesService.again(reader, volume)));
+        Function<Reader, Batch> deletion =
+                reader -> VolumesRepository.delete(VolumesService.again(reader, volume));
+        if (placed) {
+            moves.remove(held, places.of(volume), deletion);
+        } else {
+            database.change(deletion);
+        }
     }
 
     /// Inserts the row of a volume that has no files yet, and returns it as stored.

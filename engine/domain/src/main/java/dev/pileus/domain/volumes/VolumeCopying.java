@@ -134,7 +134,6 @@ public final class VolumeCopying {
                 throw Volumes.unknown();
             }
         }
-        staged.moveTo(places.of(volume));
     }
 
     private void pullDifferences(

@@ -37,7 +37,7 @@ public final class VolumeCreation {
                                 IncompleteVolumes.requireRoom(
                                         reader, incomplete.draft(reader, pool, project, wanted)),
                         Map.of());
-        incomplete.fill(volume, _ -> places.of(volume).create(places.settings(volume)));
+        incomplete.fill(volume, _ -> places.incoming(volume).create(places.settings(volume)));
         return volume;
     }
 
@@ -65,12 +65,7 @@ public final class VolumeCreation {
                         },
                         wanted.config());
         incomplete.fill(
-                volume,
-                _ -> {
-                    var staged = places.incoming(volume);
-                    incomplete.importQuota(volume).fill(staged, files);
-                    staged.moveTo(places.of(volume));
-                });
+                volume, _ -> incomplete.importQuota(volume).fill(places.incoming(volume), files));
     }
 
     /// Validates a snapshot from outside the cluster, and returns its incomplete row.

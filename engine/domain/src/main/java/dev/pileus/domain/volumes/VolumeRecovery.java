@@ -12,6 +12,7 @@ import dev.pileus.domain.instances.Instances;
 import dev.pileus.domain.storage.Inventory;
 import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.storage.UnknownData;
 import dev.pileus.domain.storage.VolumeMoves;
 import dev.pileus.domain.storage.VolumeName.Purpose;
 import java.time.Duration;
@@ -78,7 +79,7 @@ public final class VolumeRecovery {
                 work.unlessBusy(volume.id(), held -> recover(held, pools));
             }
         }
-        deleteOrphans(temporary);
+        clearOrphans(temporary);
         deleteRefused();
         pools.tidy();
     }
@@ -108,9 +109,9 @@ public final class VolumeRecovery {
         snapshots.deleteExpired();
     }
 
-    /// Deletes temporary volumes whose id matches no volume of this member. Those on shared pools
+    /// Clears temporary volumes whose id matches no volume of this member. Those on shared pools
     /// may be another member's, and are left to [dev.pileus.domain.storage.SharedOrphans].
-    private void deleteOrphans(Map<Long, List<PoolVolume>> temporary) {
+    private void clearOrphans(Map<Long, List<PoolVolume>> temporary) throws InterruptedException {
         if (temporary.isEmpty()) {
             return;
         }
@@ -119,11 +120,16 @@ public final class VolumeRecovery {
                         .filter(volume -> volume.member() == here.id())
                         .map(StoredVolume::id)
                         .toList();
-        temporary.entrySet().stream()
-                .filter(owned -> !own.contains(owned.getKey()))
-                .flatMap(owned -> owned.getValue().stream())
-                .filter(volume -> !volume.has(PoolFeature.SHARED))
-                .forEach(PoolVolume::delete);
+        for (var owned : temporary.entrySet()) {
+            if (!own.contains(owned.getKey())) {
+                var local =
+                        owned.getValue().stream()
+                                .filter(volume -> !volume.has(PoolFeature.SHARED))
+                                .toList();
+                // A deletion in progress has no row any more, but still holds the lock.
+                work.unlessBusy(owned.getKey(), _ -> local.forEach(UnknownData::clearOrphan));
+            }
+        }
     }
 
     private boolean needsRecovery(StoredVolume volume, Inventory pools) {
@@ -164,9 +170,9 @@ public final class VolumeRecovery {
             finish(held, volume, pools);
         } else if (isAbandoned(false, volume.createdAt())) {
             places.incoming(volume).delete();
-            moves.remove(
-                    held,
-                    places.of(volume),
+            // An incomplete row does not show that the files under its name are its own.
+            UnknownData.keep(places.of(volume));
+            database.change(
                     reader -> VolumesRepository.delete(VolumesService.latest(reader, volume.id())));
             LOG.info("Has taken away {}, which was never finished", volume.url(true));
         }

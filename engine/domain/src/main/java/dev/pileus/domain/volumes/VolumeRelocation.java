@@ -139,6 +139,7 @@ public final class VolumeRelocation {
         var moved = volume.at(reserved.pool(), reserved.project(), reserved.name());
         var from = places.whole(volume);
         var to = places.of(moved);
+        to.requireFree();
         // Gives the volume its temporary name first, so that no instance can write data that the
         // copy would miss.
         moves.setAside(held, from);

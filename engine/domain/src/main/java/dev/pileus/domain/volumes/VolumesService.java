@@ -225,6 +225,7 @@ public final class VolumesService {
             requireFree(reader, wanted);
             return unused(reader, which);
         });
+        places.of(wanted).requireFree();
         moves.move(
                 held,
                 places.of(which),

@@ -86,7 +86,7 @@ class InstanceRelocationTest {
         Files.move(volumes.of(instance).path(), volumes.of("other", instance.handle()).path());
         assertThatThrownBy(() -> move(0))
                 .isInstanceOf(ApiException.class)
-                .hasMessageContaining("The files are missing");
+                .hasMessageContaining("already holds");
         assertThat(files("other")).hasContent("precious");
     }
 

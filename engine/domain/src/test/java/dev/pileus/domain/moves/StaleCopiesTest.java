@@ -44,10 +44,22 @@ class StaleCopiesTest {
     }
 
     @Test
-    void deletesFilesThatNoMigrationExpects() throws InterruptedException {
+    void keepsFilesThatNoMigrationExpectsUnderAnotherName() throws InterruptedException {
+        cleanUp(cluster.database);
         cleanUp(cluster.database);
 
         assertThat(received.exists()).isFalse();
+        assertThat(received.sibling(".kept.1..moving." + instance).exists()).isTrue();
+    }
+
+    @Test
+    void deletesTheFilesOfAMigrationThatWasGivenUp() throws InterruptedException {
+        var copy = new InstanceCopy(instance, 2, "attempt", "local", "c1", false);
+        cluster.database.change(_ -> CopiesRepository.insert(copy));
+
+        cluster.on("m2").staleCopies.deleteStale();
+
+        assertThat(received.path().getParent()).isEmptyDirectory();
     }
 
     static IntStream selects() {

@@ -85,6 +85,11 @@ public class PlainVolumes implements VolumeDriver {
     }
 
     @Override
+    public String location(VolumeName volume, String snapshot) {
+        return path(volume, snapshot).toString();
+    }
+
+    @Override
     public void create(VolumeName volume, VolumeSettings settings) {
         folders.make(path(volume));
         resize(volume, settings.size());

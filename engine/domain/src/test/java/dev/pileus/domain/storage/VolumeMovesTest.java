@@ -92,6 +92,16 @@ class VolumeMovesTest {
     }
 
     @Test
+    void keepsAVolumeThatHasAppearedAtTheTarget() throws IOException {
+        Files.writeString(Files.createDirectories(after.path()).resolve("f"), "other");
+
+        move(0, after);
+
+        assertOnly(after);
+        assertThat(after.sibling(".kept.1.after").path().resolve("f")).hasContent("other");
+    }
+
+    @Test
     void takesTheFilesAlong() {
         move(0, after);
         assertThat(name()).isEqualTo("after");

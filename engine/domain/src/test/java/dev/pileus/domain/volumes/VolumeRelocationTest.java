@@ -186,9 +186,9 @@ class VolumeRelocationTest {
 
     @Test
     void whatIsLeftOfDeletedVolumesGoesToo() throws Exception {
-        var left = m1.path("p2", "default", "v").resolveSibling(".moving.99");
+        var left = m1.path("p2", "default", "v").resolveSibling(".discarded.99");
         Files.createDirectories(left);
         m1.recovery.run();
-        assertThat(left).doesNotExist();
+        assertThat(left.getParent()).isEmptyDirectory();
     }
 }

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.domain.storage.PoolFeature;
+import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.storage.UnknownData;
 import dev.pileus.domain.storage.VolumeDriver;
 import dev.pileus.domain.storage.VolumeName;
 import dev.pileus.domain.storage.VolumeName.Purpose;
@@ -20,6 +22,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -69,6 +72,35 @@ public abstract class VolumeDriverContract {
         assertThat(driver().snapshots(volume)).isEmpty();
         driver().create(volume, settings());
         assertThat(driver().mount(volume).resolve("f")).doesNotExist();
+    }
+
+    @Test
+    void anUnknownVolumeSurvivesACreationACopyAndAMoveOfItsName() throws Exception {
+        var unknown = new PoolVolume("p", driver(), filled("a", "precious"));
+        unknown.snapshot("s");
+        var other = new PoolVolume("p", driver(), filled(Purpose.MOVING.of(7), "other"));
+        other.snapshot("s");
+
+        List<ThrowingCallable> attempts =
+                List.of(
+                        () -> unknown.create(settings()),
+                        () -> unknown.createFrom(other, CURRENT, settings()),
+                        () -> unknown.createCopyOf(other, List.of("s"), settings()),
+                        () -> other.moveTo(unknown));
+        for (var attempt : attempts) {
+            assertThatThrownBy(attempt)
+                    .hasMessageContaining("already holds " + unknown.location(CURRENT));
+        }
+        assertThat(read(unknown.name())).isEqualTo("precious");
+
+        UnknownData.keep(unknown);
+        other.moveTo(unknown);
+        assertThat(read(volume("a"))).isEqualTo("other");
+        unknown.discard(7);
+
+        assertThat(driver().list(unknown.name().kind())).containsOnlyKeys(".kept.1.a");
+        assertThat(read(volume(".kept.1.a"))).isEqualTo("precious");
+        assertThat(read(volume(".kept.1.a"), "s")).isEqualTo("precious");
     }
 
     @Test

@@ -4,14 +4,19 @@ import dev.pileus.api.NewInstance;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Database;
 import dev.pileus.domain.KeyedLocks;
+import dev.pileus.domain.KeyedLocks.Held;
 import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.instances.InstanceStatements;
 import dev.pileus.domain.instances.InstanceVolumes;
+import dev.pileus.domain.instances.Instances;
 import dev.pileus.domain.instances.StoredInstance;
 import dev.pileus.domain.instances.creation.CreationService.PlacedInstance;
 import dev.pileus.domain.instances.power.InstanceRemoval;
 import dev.pileus.domain.instances.power.PowerService;
 import dev.pileus.domain.operations.Progress;
+import dev.pileus.domain.storage.PoolFeature;
+import dev.pileus.domain.storage.UnknownData;
+import dev.pileus.domain.storage.VolumeName.Purpose;
 
 /// The second step of creating an instance: creates its files on this member, and marks it as
 /// complete or transfers it to its destination. Removes an instance that fails. Thread-safe.
@@ -41,7 +46,7 @@ public final class InstanceBuilder {
     /// Creates the volume of an incomplete instance, under the instance's lock.
     @FunctionalInterface
     interface Filling {
-        /// Creates and fills the new instance's volume.
+        /// Creates and fills the new instance's [InstanceVolumes#incoming] volume.
         ///
         /// @return the SQL statements that record the use of its image, which the caller writes;
         ///   empty if there are none
@@ -74,7 +79,7 @@ public final class InstanceBuilder {
                 instance.id(),
                 held -> {
                     try {
-                        var pending = filling.fill(instance);
+                        var pending = createVolume(held, placed, filling);
                         if (placed.destination().isEmpty()) {
                             markComplete(instance, pending);
                         } else {
@@ -89,6 +94,7 @@ public final class InstanceBuilder {
                         removal.undo(held, instance);
                         throw e;
                     }
+                    removal.release(held);
                     publish(placed);
                     if (wanted.start() && placed.destination().isEmpty()) {
                         power.start(held, instance);
@@ -100,6 +106,24 @@ public final class InstanceBuilder {
             // deadlock on that lock.
             delivery.start(instance, placed.destination());
         }
+    }
+
+    /// Creates the instance's volume. One that is to be sent to another member keeps its temporary
+    /// name.
+    private Batch createVolume(Held held, PlacedInstance placed, Filling filling)
+            throws InterruptedException {
+        var volume = filler.volume(placed.instance());
+        UnknownData.keepPredecessors(held.row(), volume);
+        if (!placed.destination().isEmpty() && !volume.has(PoolFeature.SHARED)) {
+            return filling.fill(placed.instance());
+        }
+        volume.requireFree();
+        var pending = filling.fill(placed.instance());
+        // Fails if the row was deleted meanwhile: a new instance may own its name.
+        database.readLatest(reader -> Instances.latest(reader, placed.instance()));
+        volume.temporary(Purpose.INCOMING, held.row()).moveTo(volume);
+        removal.claim(held);
+        return pending;
     }
 
     private void markComplete(StoredInstance instance, Batch pending) {

@@ -29,7 +29,6 @@ import dev.pileus.domain.profiles.InstanceOptions;
 import dev.pileus.domain.projects.Projects;
 import dev.pileus.domain.projects.StoredProject;
 import dev.pileus.domain.storage.VolumeFiller;
-import dev.pileus.domain.storage.VolumeName.Purpose;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -106,8 +105,7 @@ public final class InstanceImport {
                 delivery,
                 progress,
                 instance -> {
-                    var volume = volumes.of(instance);
-                    var staged = volume.temporary(Purpose.INCOMING, instance.id());
+                    var staged = volumes.incoming(instance);
                     var settings = volumes.settings(instance);
                     database.read(reader ->
                                     DiskLimits.importQuota(
@@ -122,7 +120,6 @@ public final class InstanceImport {
                     for (var snapshot : imported.snapshots()) {
                         database.change(_ -> insert(instance, snapshot, isCopy));
                     }
-                    staged.moveTo(volume);
                     return Batch.empty();
                 });
     }

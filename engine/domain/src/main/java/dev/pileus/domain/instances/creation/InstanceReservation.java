@@ -190,8 +190,8 @@ public final class InstanceReservation {
                     var pool = InstanceVolumes.rootPool(expansion.devices());
                     requirePool(reader, pool, home);
                     if (SharedPools.isShared(reader, pool)) {
-                        InstanceVolumes.requireNoOrphan(
-                                volumes.of(pool, StoredInstance.handle(project, draft.name())));
+                        volumes.of(pool, StoredInstance.handle(project, draft.name()))
+                                .requireFree();
                     }
                     // Chooses the member that builds the instance: the one that has the files of a
                     // copy or import, or else the member it is placed on.

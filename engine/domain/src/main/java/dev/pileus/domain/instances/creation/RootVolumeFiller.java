@@ -51,9 +51,8 @@ public final class RootVolumeFiller {
         this.power = power;
     }
 
-    /// Fills a new instance's volume from its source. The files are written to a temporary volume
-    /// that is then renamed, so that no client can plant a symbolic link while root is still
-    /// writing.
+    /// Fills a new instance's temporary volume from its source. The caller renames it afterwards,
+    /// so that no client can plant a symbolic link while root is still writing.
     ///
     /// @return the statements that record the image's use, which the caller adds to its next write
     Batch fill(
@@ -62,20 +61,19 @@ public final class RootVolumeFiller {
             boolean allowInconsistent,
             Progress progress)
             throws InterruptedException {
-        var pending =
-                switch (source.type()) {
-                    case "image" -> stage(instance, Optional.of(image(instance, source)), progress);
-                    case "copy" -> {
-                        copy(instance, source, allowInconsistent);
-                        yield Batch.empty();
-                    }
-                    default -> stage(instance, Optional.empty(), progress);
-                };
-        // Fails if the instance's row was deleted meanwhile: a new instance may own its name and
-        // volume.
-        database.readLatest(reader -> Instances.latest(reader, instance));
-        incoming(instance).moveTo(volumes.of(instance));
-        return pending;
+        return switch (source.type()) {
+            case "image" -> stage(instance, Optional.of(image(instance, source)), progress);
+            case "copy" -> {
+                copy(instance, source, allowInconsistent);
+                yield Batch.empty();
+            }
+            default -> stage(instance, Optional.empty(), progress);
+        };
+    }
+
+    /// Returns the volume that a new instance has once it is complete.
+    PoolVolume volume(StoredInstance instance) {
+        return volumes.of(instance);
     }
 
     private BaseImage image(StoredInstance instance, InstanceSource source) {
@@ -90,7 +88,7 @@ public final class RootVolumeFiller {
     /// @return the statements that record the image's use, which the caller adds to its next write
     Batch stage(StoredInstance instance, Optional<BaseImage> image, Progress progress)
             throws InterruptedException {
-        var incoming = incoming(instance);
+        var incoming = volumes.incoming(instance);
         var settings = volumes.settings(instance);
         if (image.isEmpty()) {
             incoming.create(settings);
@@ -120,7 +118,7 @@ public final class RootVolumeFiller {
     /// Commits a rebuild by renaming the staged volume to mark it as the replacement of the
     /// instance's volume. [#swap], the next start or `InstanceRecovery` then puts it in place.
     void commit(Held held, StoredInstance instance) {
-        var incoming = incoming(instance);
+        var incoming = volumes.incoming(instance);
         incoming.moveTo(incoming.temporary(VolumeName.Purpose.RESTORED, held.row()));
     }
 
@@ -132,11 +130,7 @@ public final class RootVolumeFiller {
 
     /// Deletes the temporary volume that [#stage] has prepared for an instance.
     void discard(StoredInstance instance) {
-        incoming(instance).delete();
-    }
-
-    private PoolVolume incoming(StoredInstance instance) {
-        return volumes.of(instance).temporary(VolumeName.Purpose.INCOMING, instance.id());
+        volumes.incoming(instance).delete();
     }
 
     private void copy(StoredInstance instance, InstanceSource source, boolean allowInconsistent)
@@ -174,12 +168,12 @@ public final class RootVolumeFiller {
         var before = snapshots(original);
         var settings = volumes.settings(instance);
         if (parts.length > 1) {
-            volumes.copier().copySnapshot(incoming(instance), from, parts[1], settings);
+            volumes.copier().copySnapshot(volumes.incoming(instance), from, parts[1], settings);
         } else {
             var copied = source.withoutSnapshots() ? List.<StoredInstanceSnapshot>of() : before;
             volumes.copier()
                     .copy(
-                            incoming(instance),
+                            volumes.incoming(instance),
                             from,
                             copied.stream().map(StoredInstanceSnapshot::name).toList(),
                             settings);

@@ -121,7 +121,7 @@ public final class InstanceRecovery {
             if (instance.whole()) {
                 finish(held, instance, pools);
             } else {
-                removal.undo(held, instance);
+                removal.removeAbandoned(held, instance);
                 LOG.info("Has taken away {}, which was never finished", instance.url());
             }
         } catch (ApiException | DatabaseException e) {

@@ -115,7 +115,7 @@ public final class InstanceRelocation {
         if (source.equals(target)) {
             database.change(change);
         } else {
-            InstanceVolumes.requireNoOrphan(target);
+            target.requireFree();
             if (!pool(from).equals(pool(to))) {
                 var snapshots =
                         database.read(reader -> SnapshotsRepository.all(reader, from)).stream()

@@ -229,7 +229,7 @@ public final class InstancesService {
             requireFree(reader, instance.project(), name);
             return name;
         });
-        InstanceVolumes.requireNoOrphan(volume.sibling(handle));
+        volume.sibling(handle).requireFree();
         moves.move(
                 held,
                 volume,

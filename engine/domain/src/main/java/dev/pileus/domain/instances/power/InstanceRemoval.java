@@ -11,16 +11,25 @@ import dev.pileus.domain.instances.Instances;
 import dev.pileus.domain.instances.StoredInstance;
 import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.storage.UnknownData;
 import dev.pileus.domain.storage.VolumeName.Purpose;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// Deletes instances on this member. The row is deleted last, so that an interrupted deletion is
 /// completed when the member restarts.
+///
+/// An incomplete row only reserves a name. The volume of that name is deleted only if this daemon
+/// has put it there, or the instance was complete when its deletion was requested.
 public final class InstanceRemoval {
     private final Database database;
     private final Containers containers;
     private final InstanceVolumes volumes;
     private final EventHub events;
     private final KeyedLocks work;
+
+    /// The IDs of the incomplete rows that are known to own the volume of their name.
+    private final Set<Long> owners = ConcurrentHashMap.newKeySet();
 
     public InstanceRemoval(
             Database database,
@@ -35,12 +44,35 @@ public final class InstanceRemoval {
         this.work = work;
     }
 
+    /// Records that a new instance's files have been given its name, so that [#undo] deletes them.
+    public void claim(Held held) {
+        owners.add(held.row());
+    }
+
+    /// Drops the record of [#claim] once the instance is complete.
+    public void release(Held held) {
+        owners.remove(held.row());
+    }
+
     /// Deletes a stopped instance and publishes `instance-deleted`.
     public void remove(Held held, StoredInstance instance) {
+        if (instance.whole()) {
+            claim(held);
+        }
         database.change(reader ->
                 InstanceStatements.incomplete(Instances.latestInAnyProject(reader, instance)));
         undo(held, instance);
         events.publish(instance.event("instance-deleted"));
+    }
+
+    /// Deletes an instance whose creation or deletion was interrupted. If the owner of the volume
+    /// of its name is not known, that is kept under another name, so that the creation can be
+    /// repeated.
+    public void removeAbandoned(Held held, StoredInstance instance) {
+        if (!owners.contains(held.row())) {
+            UnknownData.keep(volumes.of(instance));
+        }
+        undo(held, instance);
     }
 
     /// Deletes an incomplete instance without publishing an event.
@@ -60,15 +92,20 @@ public final class InstanceRemoval {
             clearUnfinished(instance, volumes.of(instance));
         }
         database.change(reader -> InstanceStatements.delete(instance));
+        release(held);
         work.forget(held.row());
     }
 
     /// Deletes the instance's files from this host, but not its row.
     private void clear(StoredInstance instance) {
         var volume = volumes.of(instance);
+        if (owners.contains(instance.id())) {
+            volume.discard(instance.id());
+        }
         clearUnfinished(instance, volume);
-        volume.delete();
-        containers.forget(instance.handle());
+        if (!volume.exists()) {
+            containers.forget(instance.handle());
+        }
     }
 
     /// Deletes the temporary volumes, which are named after the row ID.

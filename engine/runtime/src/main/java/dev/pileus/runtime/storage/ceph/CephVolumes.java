@@ -80,6 +80,11 @@ final class CephVolumes extends MountedVolumes {
     }
 
     @Override
+    public String location(VolumeName volume, String snapshot) {
+        return images.spec(snapshot.isEmpty() ? names.image(volume) : at(volume, snapshot));
+    }
+
+    @Override
     public void create(VolumeName volume, VolumeSettings settings) {
         var type =
                 BlockFileSystem.named(

@@ -90,6 +90,11 @@ final class CephFsVolumes extends MountedVolumes {
     }
 
     @Override
+    public String location(VolumeName volume, String snapshot) {
+        return path(volume, snapshot).toString();
+    }
+
+    @Override
     public void create(VolumeName volume, VolumeSettings settings) {
         if (volume.kind() != VolumeName.Kind.CUSTOM) {
             throw new ApiException(400, "Storage driver \"cephfs\" holds only custom volumes");

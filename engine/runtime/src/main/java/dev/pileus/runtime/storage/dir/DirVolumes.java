@@ -65,6 +65,11 @@ public class DirVolumes implements VolumeDriver {
     }
 
     @Override
+    public String location(VolumeName volume, String snapshot) {
+        return path(volume, snapshot).toString();
+    }
+
+    @Override
     public void create(VolumeName volume, VolumeSettings settings) {
         folders.make(path(volume));
     }

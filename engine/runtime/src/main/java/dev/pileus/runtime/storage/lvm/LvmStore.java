@@ -141,7 +141,7 @@ record LvmStore(String group, String thinPool) implements LabelStore {
         LVM.run("lvreduce", "--force", "--size", Lvm.size(bytes), name(id));
     }
 
-    private String name(String id) {
+    String name(String id) {
         return group + "/" + PREFIX + id;
     }
 

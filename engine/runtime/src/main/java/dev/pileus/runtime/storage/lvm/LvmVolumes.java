@@ -32,6 +32,11 @@ final class LvmVolumes extends LabelledVolumes {
     }
 
     @Override
+    public String location(VolumeName volume, String snapshot) {
+        return store.name(catalog.id(volume, snapshot));
+    }
+
+    @Override
     public void create(VolumeName volume, VolumeSettings settings) {
         var type =
                 BlockFileSystem.named(

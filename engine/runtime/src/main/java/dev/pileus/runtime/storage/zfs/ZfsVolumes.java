@@ -42,6 +42,11 @@ final class ZfsVolumes extends LabelledVolumes {
     }
 
     @Override
+    public String location(VolumeName volume, String snapshot) {
+        return store.name(catalog.id(volume, snapshot));
+    }
+
+    @Override
     public void create(VolumeName volume, VolumeSettings settings) {
         catalog.create(volume, settings.size());
         prepare(volume);
