@@ -11,6 +11,7 @@ import dev.pileus.domain.moves.IncomingCopies.ReceiveFiles;
 import dev.pileus.domain.moves.InstanceMigration.Shutdown;
 import dev.pileus.domain.peers.Peers;
 import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.storage.SnapshotFiles;
 import dev.pileus.domain.storage.VolumeDriver;
 import dev.pileus.domain.storage.VolumeMoves;
 import dev.pileus.domain.transfer.VolumeDifferences;
@@ -67,11 +68,12 @@ public final class OutgoingCopies {
             Shutdown shutdown)
             throws InterruptedException {
         var volume = instance.whole() ? volumes.whole(instance) : volumes.incoming(instance);
+        var names = snapshots.list(instance).stream().map(InstanceSnapshot::name).toList();
+        new SnapshotFiles(volume).requireOnly(names);
         progress.expect(volume.usage(VolumeDriver.CURRENT).used());
         var parts = new Parts(attempt, target, progress);
         try (var outgoing = differences.toEmpty()) {
-            for (var snapshot :
-                    snapshots.list(instance).stream().map(InstanceSnapshot::name).toList()) {
+            for (var snapshot : names) {
                 outgoing.send(volume, snapshot, parts.next(snapshot));
             }
             var wasUp = power.power(instance).isUp();

@@ -253,12 +253,12 @@ public final class PoolVolume {
         driver.snapshot(name, snapshot);
     }
 
-    /// Renames a snapshot if it exists, replacing the target.
+    /// Renames a snapshot if it exists. A snapshot that has the new name is kept under another.
     public void moveSnapshot(String from, String to) {
         var present = snapshots();
         if (present.contains(from)) {
             if (present.contains(to)) {
-                deleteSnapshot(to);
+                UnknownData.keepSnapshot(this, to);
             }
             driver.renameSnapshot(name, from, to);
         }

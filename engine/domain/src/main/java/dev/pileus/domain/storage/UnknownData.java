@@ -34,6 +34,16 @@ public final class UnknownData {
         }
     }
 
+    /// Frees a snapshot's name, and keeps the snapshot that has it.
+    static void keepSnapshot(PoolVolume volume, String snapshot) {
+        var present = volume.snapshots();
+        if (present.contains(snapshot)) {
+            var kept = keptName(snapshot, present::contains);
+            volume.moveSnapshot(snapshot, kept);
+            LOG.warn("Keeps the unknown snapshot {} of {} as {}", snapshot, volume, kept);
+        }
+    }
+
     /// Clears a temporary volume whose owner has no row. It is deleted only if its name shows that
     /// it is a working copy or a marker, or that its deletion was committed.
     public static void clearOrphan(PoolVolume temporary) {

@@ -83,6 +83,7 @@ public final class VolumeMoves {
             String to,
             Function<Reader, Batch> change,
             Function<Reader, Batch> undo) {
+        new SnapshotFiles(volume).complete(from);
         volume.moveSnapshot(from, Purpose.MOVING.of(held.row()));
         write(change, undo, () -> finishSnapshot(held, volume, from));
         finishSnapshot(held, volume, to);

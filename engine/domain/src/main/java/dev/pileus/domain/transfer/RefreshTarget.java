@@ -1,8 +1,8 @@
 package dev.pileus.domain.transfer;
 
 import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.storage.SnapshotFiles.Taking;
 import dev.pileus.domain.transfer.SnapshotSelection.SnapshotIdentity;
-import dev.pileus.domain.transfer.VolumeRefresh.Taking;
 import java.util.List;
 
 /// An instance or custom volume of this member that a [RefreshProcedure] overwrites. Valid while

@@ -2,6 +2,7 @@ package dev.pileus.domain.transfer;
 
 import dev.pileus.domain.KeyedLocks.Held;
 import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.storage.SnapshotFiles.Taking;
 import dev.pileus.domain.storage.VolumeDriver;
 import dev.pileus.domain.storage.VolumeMoves;
 import dev.pileus.domain.storage.VolumeName.Purpose;
@@ -35,8 +36,8 @@ public final class VolumeRefresh {
         /// them.
         void deleteSurplus();
 
-        /// Stores the database row of a new snapshot and calls `take` to create its files, in
-        /// either order. First deletes another snapshot that has this name.
+        /// Stores the database row of a new snapshot and calls `take` to create its files. First
+        /// deletes another snapshot that has this name.
         void record(String snapshot, Taking take) throws InterruptedException;
     }
 
@@ -58,12 +59,6 @@ public final class VolumeRefresh {
                 quota.check(clone);
             };
         }
-    }
-
-    /// Creates the files of one snapshot.
-    @FunctionalInterface
-    public interface Taking {
-        void run() throws InterruptedException;
     }
 
     /// Refreshes a volume that is not in use.
@@ -109,13 +104,13 @@ public final class VolumeRefresh {
                         for (var snapshot : snapshots) {
                             steps.record(
                                     snapshot,
-                                    () ->
+                                    name ->
                                             outgoing.send(
                                                     clone,
                                                     snapshot,
                                                     stream ->
                                                             differences.receive(
-                                                                    volume, snapshot, stream)));
+                                                                    volume, name, stream)));
                         }
                         outgoing.send(
                                 clone,

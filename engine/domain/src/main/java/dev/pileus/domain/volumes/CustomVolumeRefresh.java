@@ -18,6 +18,8 @@ import dev.pileus.domain.operations.OperationsService;
 import dev.pileus.domain.projects.ProjectRoom;
 import dev.pileus.domain.projects.Projects;
 import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.storage.SnapshotFiles;
+import dev.pileus.domain.storage.SnapshotFiles.Taking;
 import dev.pileus.domain.storage.VolumeName;
 import dev.pileus.domain.transfer.DifferencePulls;
 import dev.pileus.domain.transfer.DifferencePulls.FoundVolume;
@@ -26,7 +28,6 @@ import dev.pileus.domain.transfer.RefreshProcedure;
 import dev.pileus.domain.transfer.RefreshTarget;
 import dev.pileus.domain.transfer.SnapshotSelection.SnapshotIdentity;
 import dev.pileus.domain.transfer.VolumeRefresh.RefreshSource;
-import dev.pileus.domain.transfer.VolumeRefresh.Taking;
 import dev.pileus.domain.volumes.StoredVolume.StoredVolumeSnapshot;
 import java.util.List;
 import java.util.Optional;
@@ -191,7 +192,7 @@ public final class CustomVolumeRefresh {
     }
 
     /// A custom volume as the target of a refresh. A snapshot's row is marked incomplete while its
-    /// files are written or deleted, so that [VolumeRecovery] removes it after a crash.
+    /// files are written, so that [VolumeRecovery] removes it after a crash.
     private final class Target implements RefreshTarget<StoredVolumeSnapshot> {
         private final StoredVolume volume;
 
@@ -221,9 +222,10 @@ public final class CustomVolumeRefresh {
 
         @Override
         public void deleteSnapshot(StoredVolumeSnapshot snapshot) {
-            database.change(_ -> VolumesRepository.whole(snapshot, false));
-            places.of(volume).deleteSnapshot(snapshot.name());
-            database.change(_ -> VolumesRepository.delete(snapshot));
+            new SnapshotFiles(volume())
+                    .delete(
+                            snapshot.name(),
+                            () -> database.change(_ -> VolumesRepository.delete(snapshot)));
             publish("storage-volume-snapshot-deleted", snapshot.name());
         }
 
@@ -231,15 +233,17 @@ public final class CustomVolumeRefresh {
         public void addSnapshot(StoredVolumeSnapshot snapshot, Taking take)
                 throws InterruptedException {
             database.change(_ -> VolumesRepository.insert(volume, snapshot));
-            take.run();
+            new SnapshotFiles(volume()).add(snapshot.name(), take, () -> markComplete(snapshot));
+            publish("storage-volume-snapshot-created", snapshot.name());
+        }
+
+        private void markComplete(StoredVolumeSnapshot snapshot) {
             database.change(reader ->
                     VolumesRepository.whole(
                             VolumesService.latest(reader, volume.id()).snapshots().stream()
                                     .filter(one -> one.name().equals(snapshot.name()))
                                     .findFirst()
-                                    .orElseThrow(VolumeSnapshotsService::unknown),
-                            true));
-            publish("storage-volume-snapshot-created", snapshot.name());
+                                    .orElseThrow(VolumeSnapshotsService::unknown)));
         }
 
         @Override

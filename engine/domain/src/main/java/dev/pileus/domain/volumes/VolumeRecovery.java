@@ -12,9 +12,11 @@ import dev.pileus.domain.instances.Instances;
 import dev.pileus.domain.storage.Inventory;
 import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.storage.SnapshotFiles;
 import dev.pileus.domain.storage.UnknownData;
 import dev.pileus.domain.storage.VolumeMoves;
 import dev.pileus.domain.storage.VolumeName.Purpose;
+import dev.pileus.domain.volumes.StoredVolume.StoredVolumeSnapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -135,11 +137,9 @@ public final class VolumeRecovery {
     private boolean needsRecovery(StoredVolume volume, Inventory pools) {
         var found = pools.snapshots(volume.pool(), volume.handle());
         return isAbandoned(volume.whole(), volume.createdAt())
-                || found.contains(Purpose.SNAPSHOT.of(volume.id()))
+                || found.stream().anyMatch(SnapshotFiles::isTemporary)
                 || volume.snapshots().stream()
-                        .anyMatch(snapshot ->
-                                isAbandoned(snapshot.whole(), snapshot.createdAt())
-                                        || found.contains(Purpose.MOVING.of(snapshot.id())));
+                        .anyMatch(snapshot -> isAbandoned(snapshot.whole(), snapshot.createdAt()));
     }
 
     /// Returns whether an incomplete volume or snapshot is abandoned, provided that no job holds
@@ -185,11 +185,11 @@ public final class VolumeRecovery {
         for (var snapshot : volume.snapshots()) {
             moves.finishSnapshot(held.snapshot(snapshot.id()), files, snapshot.name());
             if (isAbandoned(snapshot.whole(), snapshot.createdAt())) {
-                files.deleteSnapshot(snapshot.name());
                 database.change(reader -> VolumesRepository.delete(snapshot));
             }
         }
-        files.deleteSnapshot(Purpose.SNAPSHOT.of(volume.id()));
+        new SnapshotFiles(files)
+                .recover(volume.wholeSnapshots().stream().map(StoredVolumeSnapshot::name).toList());
         places.incoming(volume).delete();
         files.temporary(Purpose.REFRESH, volume.id()).delete();
         files.replaceWith(places.restored(volume));

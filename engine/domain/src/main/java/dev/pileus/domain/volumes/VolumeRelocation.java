@@ -13,6 +13,7 @@ import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.operations.BackgroundTask;
 import dev.pileus.domain.operations.OperationsService;
 import dev.pileus.domain.projects.Projects;
+import dev.pileus.domain.storage.SnapshotFiles;
 import dev.pileus.domain.storage.VolumeMoves;
 import dev.pileus.domain.volumes.StoredVolume.StoredVolumeSnapshot;
 
@@ -140,17 +141,15 @@ public final class VolumeRelocation {
         var from = places.whole(volume);
         var to = places.of(moved);
         to.requireFree();
+        var snapshots = volume.wholeSnapshots().stream().map(StoredVolumeSnapshot::name).toList();
+        if (!moved.pool().equals(volume.pool())) {
+            new SnapshotFiles(from).requireOnly(snapshots);
+        }
         // Gives the volume its temporary name first, so that no instance can write data that the
         // copy would miss.
         moves.setAside(held, from);
         if (!moved.pool().equals(volume.pool())) {
-            moves.copy(
-                    held,
-                    from,
-                    to,
-                    volume.wholeSnapshots().stream().map(StoredVolumeSnapshot::name).toList(),
-                    places.settings(moved),
-                    places.copier());
+            moves.copy(held, from, to, snapshots, places.settings(moved), places.copier());
         }
         moves.move(
                 held,

@@ -21,6 +21,7 @@ import dev.pileus.domain.operations.OperationsService;
 import dev.pileus.domain.options.SnapshotPattern;
 import dev.pileus.domain.projects.ProjectRoom;
 import dev.pileus.domain.projects.Projects;
+import dev.pileus.domain.storage.SnapshotFiles;
 import dev.pileus.domain.storage.VolumeMoves;
 import dev.pileus.domain.storage.VolumeSettings;
 import dev.pileus.domain.volumes.StoredVolume.StoredVolumeSnapshot;
@@ -162,32 +163,31 @@ public final class VolumeSnapshotsService {
                 && set(snapshot.expiresAt()).filter(time.instant()::isAfter).isPresent();
     }
 
-    /// Marks the snapshot incomplete before deleting it, so that recovery finishes the deletion
-    /// after a crash.
     private void erase(StoredVolume volume, String name) {
-        database.change(reader ->
-                present(VolumesService.again(reader, volume), name)
-                        .map(snapshot -> VolumesRepository.whole(snapshot, false))
-                        .orElse(Batch.empty()));
-        places.of(volume).deleteSnapshot(name);
-        forget(volume, name);
+        new SnapshotFiles(places.of(volume)).delete(name, () -> forget(volume, name));
         publish("storage-volume-snapshot-deleted", volume, name);
     }
 
     private void make(StoredVolume volume, StoredVolumeSnapshot snapshot)
             throws InterruptedException {
         try {
-            places.whole(volume).snapshot(snapshot.name());
-            database.change(reader ->
-                    VolumesRepository.whole(
-                            present(VolumesService.again(reader, volume), snapshot.name())
-                                    .orElseThrow(),
-                            true));
+            var files = places.whole(volume);
+            new SnapshotFiles(files)
+                    .add(
+                            snapshot.name(),
+                            files::snapshot,
+                            () -> markComplete(volume, snapshot.name()));
         } catch (RuntimeException | InterruptedException e) {
             forget(volume, snapshot.name());
             throw e;
         }
         publish("storage-volume-snapshot-created", volume, snapshot.name());
+    }
+
+    private void markComplete(StoredVolume volume, String name) {
+        database.change(reader ->
+                VolumesRepository.whole(
+                        present(VolumesService.again(reader, volume), name).orElseThrow()));
     }
 
     private void forget(StoredVolume volume, String name) {

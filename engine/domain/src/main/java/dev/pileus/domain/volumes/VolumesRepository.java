@@ -147,12 +147,10 @@ final class VolumesRepository {
                 .build();
     }
 
-    /// Marks a snapshot as complete or incomplete.
-    static Batch whole(StoredVolumeSnapshot snapshot, boolean whole) {
+    /// Marks a snapshot as complete.
+    static Batch whole(StoredVolumeSnapshot snapshot) {
         return Batch.one(
-                "UPDATE storage_volumes_snapshots SET whole = ? WHERE id = ?",
-                whole ? 1 : 0,
-                snapshot.id());
+                "UPDATE storage_volumes_snapshots SET whole = 1 WHERE id = ?", snapshot.id());
     }
 
     static Batch update(StoredVolume volume, String description, Map<String, String> config) {

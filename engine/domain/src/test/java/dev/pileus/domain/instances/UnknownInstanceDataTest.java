@@ -2,7 +2,9 @@ package dev.pileus.domain.instances;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.api.InstanceSnapshot.NewSnapshot;
 import dev.pileus.api.NewInstance;
+import dev.pileus.domain.storage.PlainVolumes;
 import dev.pileus.domain.storage.VolumeName.Purpose;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -96,6 +98,49 @@ class UnknownInstanceDataTest {
 
         assertThat(server.rootfs("c").resolve("note")).hasContent("from the image");
         assertThat(server.pool.resolve("containers/.kept.1." + name + "/f")).hasContent("precious");
+    }
+
+    @Test
+    void anUnknownSnapshotSurvivesAStartAndTheReuseOfItsName() throws Exception {
+        var instance = server.create("c", Map.of());
+        var file = plant("containers-snapshots/c/s");
+        plant("containers-snapshots/c/t");
+        plant("containers-snapshots/c/.moving.9");
+        server.keeper.begin();
+        assertThat(file).hasContent("precious");
+
+        snapshot(instance, "s");
+        assertThat(server.end(server.snapshots.renaming(instance, "s", "t")).err()).isEmpty();
+        assertThat(server.end(server.snapshots.deleting(instance, "t")).err()).isEmpty();
+        server.keeper.tidy();
+
+        var volume = server.volumes.of(instance);
+        assertThat(volume.snapshots())
+                .containsExactlyInAnyOrder(".kept.1.s", ".kept.1.t", ".kept.1..moving.9")
+                .allSatisfy(name ->
+                        assertThat(PlainVolumes.snapshot(volume, name).resolve("f"))
+                                .hasContent("precious"));
+    }
+
+    @Test
+    void theRowDecidesAboutAnInterruptedSnapshot() throws Exception {
+        var instance = server.create("c", Map.of());
+        var volume = server.volumes.of(instance);
+        for (var name : List.of("stored", "old")) {
+            snapshot(instance, name);
+            volume.moveSnapshot(name, ".pending-" + name);
+        }
+        volume.snapshot(".pending-unstored");
+
+        assertThat(server.end(server.snapshots.renaming(instance, "old", "new")).err()).isEmpty();
+        server.keeper.begin();
+
+        assertThat(volume.snapshots()).containsExactlyInAnyOrder("stored", "new");
+    }
+
+    private void snapshot(StoredInstance instance, String name) {
+        var taking = server.snapshots.taking(instance, new NewSnapshot(name, false, null));
+        assertThat(server.end(taking).err()).isEmpty();
     }
 
     private String build(NewInstance wanted) {

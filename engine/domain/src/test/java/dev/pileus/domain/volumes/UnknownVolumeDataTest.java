@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.api.Json;
 import dev.pileus.api.StorageVolume.VolumePost;
+import dev.pileus.api.VolumeSnapshot.NewVolumeSnapshot;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -76,6 +77,21 @@ class UnknownVolumeDataTest {
         m1.recovery.run();
 
         assertThat(m1.path(volume).resolveSibling(".kept.1." + name + "/f")).hasContent("precious");
+    }
+
+    @Test
+    void anUnknownSnapshotSurvivesAMoveAndTheReuseOfItsName() throws InterruptedException {
+        m1.places.of(volume).snapshot("s");
+        m1.write(volume, "later");
+
+        assertThat(move(volume, "p2"))
+                .contains("would lose the snapshot " + m1.snapshot(volume, "s"));
+        assertThat(m1.end(m1.snapshots.create(volume, new NewVolumeSnapshot("s", "", null))).err())
+                .isEmpty();
+        m1.recovery.run();
+
+        assertThat(m1.snapshot(volume, "s").resolve("f")).hasContent("later");
+        assertThat(m1.snapshot(volume, ".kept.1.s").resolve("f")).hasContent("precious");
     }
 
     private String move(StoredVolume which, String pool) {

@@ -208,13 +208,13 @@ class VolumesTest {
         var deletion = m1.end(m1.snapshots.delete(m1.volumes.find("p1", "default", "v", ""), "s"));
 
         assertThat(deletion.err()).isEqualTo("The disk is gone");
-        assertThat(m1.snapshot(volume, "s")).exists();
+        assertThat(m1.snapshot(volume, ".pending-s")).exists();
         assertRefused(
                 404, "Storage volume snapshot not found", () -> m1.snapshots.restore(volume, "s"));
         cluster.whileDeleting = () -> {};
         m1.clock.turn(Duration.ofDays(2));
         m1.recovery.run();
-        assertThat(m1.snapshot(volume, "s")).doesNotExist();
+        assertThat(m1.places.of(volume).snapshots()).isEmpty();
         assertThat(m1.volumes.find("p1", "default", "v", "").snapshots()).isEmpty();
     }
 

@@ -15,11 +15,11 @@ import dev.pileus.domain.instances.StoredInstance;
 import dev.pileus.domain.instances.StoredInstanceSnapshot;
 import dev.pileus.domain.instances.power.InstanceRemoval;
 import dev.pileus.domain.storage.Inventory;
+import dev.pileus.domain.storage.SnapshotFiles;
 import dev.pileus.domain.storage.VolumeMoves;
 import dev.pileus.domain.storage.VolumeName.Purpose;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -83,29 +83,16 @@ public final class InstanceRecovery {
         }
     }
 
-    /// Returns whether an interrupted operation has left the instance a temporary volume, or a
-    /// snapshot without a database row.
+    /// Returns whether an interrupted operation has left the instance a temporary volume or
+    /// snapshot.
     ///
     /// @param temporary the row IDs of the instances that own a temporary volume
     private boolean isInterrupted(StoredInstance instance, Inventory pools, Set<Long> temporary) {
         var pool = InstanceVolumes.rootPool(instance.expandedDevices());
         return pools.covers(pool)
                 && (temporary.contains(instance.id())
-                        || !strays(instance, pools.snapshots(pool, instance.handle())).isEmpty());
-    }
-
-    /// Returns those of the volume's snapshots that have no database row, because they are being
-    /// renamed or were never stored.
-    private List<String> strays(StoredInstance instance, List<String> found) {
-        if (found.isEmpty()) {
-            return found;
-        }
-        var known = snapshots(instance).stream().map(StoredInstanceSnapshot::name).toList();
-        return found.stream().filter(name -> !known.contains(name)).toList();
-    }
-
-    private List<StoredInstanceSnapshot> snapshots(StoredInstance instance) {
-        return database.read(reader -> SnapshotsRepository.all(reader, instance));
+                        || pools.snapshots(pool, instance.handle()).stream()
+                                .anyMatch(SnapshotFiles::isTemporary));
     }
 
     /// Recovers one instance, reloading it first because it may have changed since it was listed.
@@ -133,10 +120,12 @@ public final class InstanceRecovery {
             throws InterruptedException {
         var volume = volumes.of(instance);
         moves.finish(held, volume, pools.everywhere(instance.handle()));
-        for (var snapshot : snapshots(instance)) {
+        var snapshots = database.readLatest(reader -> SnapshotsRepository.all(reader, instance));
+        for (var snapshot : snapshots) {
             moves.finishSnapshot(held.snapshot(snapshot.id()), volume, snapshot.name());
         }
-        strays(instance, volume.snapshots()).forEach(volume::deleteSnapshot);
+        new SnapshotFiles(volume)
+                .recover(snapshots.stream().map(StoredInstanceSnapshot::name).toList());
         var frozen = volume.temporary(Purpose.SNAPSHOT, instance.id());
         if (frozen.exists()) {
             if (containers.power(instance.handle()) == PowerState.FROZEN) {

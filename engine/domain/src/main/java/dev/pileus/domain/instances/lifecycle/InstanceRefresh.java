@@ -23,6 +23,8 @@ import dev.pileus.domain.operations.BackgroundTask;
 import dev.pileus.domain.operations.OperationsService;
 import dev.pileus.domain.projects.ProjectRoom;
 import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.storage.SnapshotFiles;
+import dev.pileus.domain.storage.SnapshotFiles.Taking;
 import dev.pileus.domain.storage.VolumeName;
 import dev.pileus.domain.transfer.DifferencePulls;
 import dev.pileus.domain.transfer.DifferencePulls.FoundVolume;
@@ -31,7 +33,6 @@ import dev.pileus.domain.transfer.RefreshProcedure;
 import dev.pileus.domain.transfer.RefreshTarget;
 import dev.pileus.domain.transfer.SnapshotSelection.SnapshotIdentity;
 import dev.pileus.domain.transfer.VolumeRefresh.RefreshSource;
-import dev.pileus.domain.transfer.VolumeRefresh.Taking;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -210,8 +211,7 @@ public final class InstanceRefresh {
         return database.readLatest(reader -> SnapshotsRepository.all(reader, instance));
     }
 
-    /// The instance that a refresh overwrites. A snapshot's files are written before its database
-    /// row and deleted after it, since [InstanceRecovery] removes files that have no row.
+    /// The instance that a refresh overwrites.
     private final class Target implements RefreshTarget<StoredInstanceSnapshot> {
         private final StoredInstance instance;
         private final PoolVolume volume;
@@ -243,22 +243,26 @@ public final class InstanceRefresh {
 
         @Override
         public void deleteSnapshot(StoredInstanceSnapshot snapshot) {
-            database.change(_ -> InstanceStatements.deleteSnapshot(snapshot));
-            volume.deleteSnapshot(snapshot.name());
+            new SnapshotFiles(volume)
+                    .delete(
+                            snapshot.name(),
+                            () ->
+                                    database.change(
+                                            _ -> InstanceStatements.deleteSnapshot(snapshot)));
             publish("instance-snapshot-deleted", snapshot.name());
         }
 
         @Override
         public void addSnapshot(StoredInstanceSnapshot snapshot, Taking take)
                 throws InterruptedException {
-            take.run();
-            database.change(_ ->
+            var row =
                     InstanceStatements.snapshot(
                             instance.id(),
                             snapshot.name(),
                             snapshot.content(),
                             snapshot.createdAt(),
-                            snapshot.expiresAt()));
+                            snapshot.expiresAt());
+            new SnapshotFiles(volume).add(snapshot.name(), take, () -> database.change(_ -> row));
             publish("instance-snapshot-created", snapshot.name());
         }
 

@@ -27,6 +27,7 @@ import dev.pileus.domain.options.SnapshotSchedule;
 import dev.pileus.domain.options.VolumeSizes;
 import dev.pileus.domain.projects.ProjectRoom;
 import dev.pileus.domain.projects.Projects;
+import dev.pileus.domain.storage.SnapshotFiles;
 import dev.pileus.domain.storage.VolumeMoves;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -121,6 +122,7 @@ public final class InstanceRelocation {
                         database.read(reader -> SnapshotsRepository.all(reader, from)).stream()
                                 .map(StoredInstanceSnapshot::name)
                                 .toList();
+                new SnapshotFiles(source).requireOnly(snapshots);
                 moves.copy(held, source, target, snapshots, volumes.settings(to), volumes.copier());
             }
             moves.move(held, source, target, change, reader -> restored(reader, from));

@@ -32,9 +32,11 @@ import dev.pileus.domain.options.SnapshotSchedule;
 import dev.pileus.domain.projects.ProjectRoom;
 import dev.pileus.domain.projects.Projects;
 import dev.pileus.domain.storage.PoolFeature;
+import dev.pileus.domain.storage.SnapshotFiles;
 import dev.pileus.domain.storage.VolumeMoves;
 import dev.pileus.domain.storage.VolumeName.Purpose;
 import dev.pileus.domain.storage.VolumeSettings;
+import dev.pileus.domain.transfer.Freezer;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -179,12 +181,19 @@ public final class SnapshotsService {
             return name;
         });
         var volume = volumes.whole(instance);
-        if (volume.has(PoolFeature.COPY_ON_WRITE)) {
-            volume.snapshot(name);
-        } else {
-            new InstanceFreezer(containers, instance, volume)
-                    .whileFrozen(() -> volume.snapshot(name));
-        }
+        Freezer freezer =
+                volume.has(PoolFeature.COPY_ON_WRITE)
+                        ? Freezer.NONE
+                        : new InstanceFreezer(containers, instance, volume);
+        new SnapshotFiles(volume)
+                .add(
+                        name,
+                        pending -> freezer.whileFrozen(() -> volume.snapshot(pending)),
+                        () -> insert(instance, name, wanted));
+        publish("instance-snapshot-created", instance, name);
+    }
+
+    private void insert(StoredInstance instance, String name, NewSnapshot wanted) {
         var now = time.instant();
         var usual = instance.setting("snapshots.expiry");
         var end =
@@ -195,7 +204,6 @@ public final class SnapshotsService {
             return InstanceStatements.snapshot(
                     instance.id(), name, Instances.latest(reader, instance).own(), now, end);
         });
-        publish("instance-snapshot-created", instance, name);
     }
 
     /// Changes a snapshot's expiry date.
@@ -264,10 +272,10 @@ public final class SnapshotsService {
     }
 
     private void delete(StoredInstance instance, StoredInstanceSnapshot snapshot) {
-        database.change(reader -> InstanceStatements.deleteSnapshot(snapshot));
-        // Deletes the snapshot's files after its row: orphaned files are cleaned up later, but lost
-        // files cannot be restored.
-        volumes.of(instance).deleteSnapshot(snapshot.name());
+        new SnapshotFiles(volumes.of(instance))
+                .delete(
+                        snapshot.name(),
+                        () -> database.change(_ -> InstanceStatements.deleteSnapshot(snapshot)));
         publish("instance-snapshot-deleted", instance, snapshot.name());
     }
 

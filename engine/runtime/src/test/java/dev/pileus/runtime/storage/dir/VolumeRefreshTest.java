@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.pileus.api.ApiException;
 import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.storage.SnapshotFiles.Taking;
 import dev.pileus.domain.storage.VolumeDriver;
 import dev.pileus.domain.storage.VolumeName;
 import dev.pileus.domain.storage.VolumeSettings;
 import dev.pileus.domain.transfer.VolumeDifferences;
 import dev.pileus.domain.transfer.VolumeRefresh;
 import dev.pileus.domain.transfer.VolumeRefresh.RefreshSteps;
-import dev.pileus.domain.transfer.VolumeRefresh.Taking;
 import dev.pileus.runtime.transfer.TreeDifferences;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -142,7 +142,7 @@ class VolumeRefreshTest {
         @Override
         public void record(String snapshot, Taking take) throws InterruptedException {
             reach("record " + snapshot);
-            take.run();
+            take.run(snapshot);
         }
     }
 }
