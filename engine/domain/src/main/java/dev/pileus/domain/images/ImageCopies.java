@@ -329,8 +329,8 @@ public final class ImageCopies {
         return present;
     }
 
-    /// Deletes a deleted image's files on all online members. Offline members do so at their next
-    /// start.
+    /// Deletes a deleted image's files on all online members. Offline members keep them, and list
+    /// them as [#unknown].
     void forgetEverywhere(StoredImage image) {
         forget(image.fingerprint());
         var holders =
@@ -356,15 +356,27 @@ public final class ImageCopies {
         }
     }
 
-    /// Deletes the files of images that were deleted while this member was offline. Call once, at
-    /// startup.
+    /// Records this member as a holder of the known images whose files it has, so that their
+    /// deletion reaches it. Call once, at startup.
     public void tidy() {
-        files.fingerprints().forEach(this::forget);
+        for (var image : files.fingerprints()) {
+            if (files.has(image) && database.readLatest(ImageCopies::holders).containsKey(image)) {
+                copyHere(image);
+            }
+        }
     }
 
-    /// Deletes all local image files, because this member is leaving the cluster.
+    /// Returns the fingerprints of the local files that belong to no image. They may be newer than
+    /// the database, and the only copy of a published instance.
+    public List<String> unknown() {
+        var present = files.fingerprints();
+        var known = database.readLatest(ImageCopies::holders).keySet();
+        return present.stream().filter(image -> !known.contains(image)).sorted().toList();
+    }
+
+    /// Deletes the local files of the cluster's images, because this member is leaving it.
     void leave() {
-        files.fingerprints().forEach(files::delete);
+        database.read(ImageCopies::holders).keySet().forEach(files::delete);
     }
 
     /// Returns the IDs of the members that hold each image, by fingerprint.

@@ -4,6 +4,7 @@ import static dev.pileus.domain.Refusals.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.pileus.database.Batch;
 import dev.pileus.domain.members.MembersReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -136,7 +137,7 @@ class ImageCopiesTest {
     }
 
     @Test
-    void deletesEverywhereAlsoWhereSomebodyWasAway() {
+    void keepsAndReportsTheFilesOfAnImageWithoutARow() {
         cluster.one("m1").importImage("hello", ImageRequest.plain());
         cluster.offline.add("m2");
         var one = cluster.one("m1");
@@ -144,7 +145,20 @@ class ImageCopiesTest {
         assertThat(cluster.holders(FINGERPRINT)).containsExactly("m2");
         cluster.offline.clear();
         cluster.one("m2").copies.tidy();
-        assertThat(cluster.holders(FINGERPRINT)).isEmpty();
+        cluster.one("m2").copies.leave();
+        assertThat(cluster.holders(FINGERPRINT)).containsExactly("m2");
+        assertThat(cluster.one("m2").copies.unknown()).containsExactly(FINGERPRINT);
+    }
+
+    @Test
+    void recordsAHolderThatTheDatabaseHasMissed() {
+        cluster.one("m1").importImage("hello", ImageRequest.plain());
+        cluster.database.change(_ -> Batch.run("DELETE FROM images_nodes"));
+
+        cluster.one("m2").copies.tidy();
+
+        assertThat(cluster.noted(FINGERPRINT)).containsExactly("m2");
+        assertThat(cluster.one("m2").copies.unknown()).isEmpty();
     }
 
     /// What forbids that m2 is removed.

@@ -44,7 +44,7 @@ class ImageRacesTest {
         var slow =
                 new SlowReadsDatabase(cluster.database, select, () -> importOn(cluster.one("m1")));
 
-        cluster.restart(2, "m2", slow).copies.tidy();
+        cluster.restart(2, "m2", slow).copies.forget(FINGERPRINT);
         slow.change();
 
         assertThat(cluster.holders(FINGERPRINT)).containsExactly("m1", "m2");
@@ -58,7 +58,7 @@ class ImageRacesTest {
         Runnable delete =
                 () -> {
                     run("DELETE FROM images");
-                    cluster.one("m2").copies.tidy();
+                    cluster.one("m2").copies.forget(FINGERPRINT);
                 };
 
         importOn(cluster.restart(1, "m1", before("INSERT INTO images ", delete)));
