@@ -54,6 +54,7 @@ import java.util.Map;
 /// Creates the services for images and custom volumes.
 final class ImageAndVolumeWiring {
     private final BaseWiring base;
+    private final Path imageFolder;
     private final ImageFiles files;
     final ImagesService images;
     private final ImageImportService intake;
@@ -83,7 +84,8 @@ final class ImageAndVolumeWiring {
                         base.global, base.here, base.differences, peers, base.sources.ids());
         var time = base.sources.time();
         this.base = base;
-        files = ImageFolder.in(stateDir.resolve("images"));
+        imageFolder = stateDir.resolve("images");
+        files = ImageFolder.in(imageFolder);
         copies = new ImageCopies(base.global, base.here, files, peers, base.clusterSettings);
         images = new ImagesService(base.global, files, copies, base.operations, base.events, time);
         intake =
@@ -175,6 +177,13 @@ final class ImageAndVolumeWiring {
     List<MemberHooks> memberHooks() {
         return List.of(
                 new ImageMemberHooks(copies), new VolumeMemberHooks(), new BackupMemberHooks());
+    }
+
+    /// Returns the paths of the image files that the database does not know.
+    List<String> unknownImages() {
+        return copies.unknown().stream()
+                .map(image -> imageFolder.resolve(image).toString())
+                .toList();
     }
 
     /// Returns the tasks to run once at startup.

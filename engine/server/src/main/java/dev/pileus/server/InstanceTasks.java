@@ -13,6 +13,7 @@ import dev.pileus.domain.networks.FanService;
 import dev.pileus.domain.networks.NetworkHost;
 import dev.pileus.domain.schedules.SnapshotScheduler;
 import dev.pileus.domain.volumes.VolumeRecovery;
+import dev.pileus.domain.volumes.internal.UnknownDataWarnings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,6 +41,9 @@ final class InstanceTasks implements AutoCloseable {
     /// The cleanup interval for interrupted moves and evacuations; short, since a user may be
     /// waiting for the instance.
     private static final Duration CLEAR_UP = Duration.ofSeconds(10);
+
+    /// The interval of the search for data that the database does not know, which lists all pools.
+    private static final Duration UNKNOWN_DATA = Duration.ofMinutes(5);
 
     /// The maximum number of concurrent reconciliation passes.
     private static final int LOOKS = 8;
@@ -102,7 +106,7 @@ final class InstanceTasks implements AutoCloseable {
                         }));
     }
 
-    void start(MoveWiring moves, VolumeRecovery volumes) {
+    void start(MoveWiring moves, VolumeRecovery volumes, UnknownDataWarnings unknownData) {
         changes.add(follow(NetworkHost.TABLES, networks::follow));
         changes.add(follow(Set.of("instances"), networks::followInstances));
         changes.add(follow(FanService.TABLES, networks.fans()::invalidate));
@@ -110,6 +114,7 @@ final class InstanceTasks implements AutoCloseable {
         changes.add(follow(ImageVolumes.TABLES, images::follow));
         var steps = new ArrayList<>(moves.recovery());
         steps.addAll(List.of(volumes::run, this::startInstances, () -> repeat(moves, volumes)));
+        steps.add(() -> every(tidying, Duration.ZERO, UNKNOWN_DATA, alone(unknownData::reconcile)));
         begin(clock, steps);
     }
 
@@ -196,21 +201,22 @@ final class InstanceTasks implements AutoCloseable {
     /// Runs a task periodically, each run on a thread of its own, since shared storage may not
     /// answer for a long time. Skips a run while the previous one is still in progress.
     private void everyAlone(Duration period, Work work) {
+        every(clock, period, alone(work));
+    }
+
+    private Work alone(Work work) {
         var free = new Semaphore(1);
-        every(
-                clock,
-                period,
-                () -> {
-                    if (free.tryAcquire()) {
-                        starts.execute(() -> {
-                            try {
-                                attempt(() -> runIgnoringDatabaseErrors(work));
-                            } finally {
-                                free.release();
-                            }
-                        });
+        return () -> {
+            if (free.tryAcquire()) {
+                starts.execute(() -> {
+                    try {
+                        attempt(() -> runIgnoringDatabaseErrors(work));
+                    } finally {
+                        free.release();
                     }
                 });
+            }
+        };
     }
 
     private static void runIgnoringDatabaseErrors(Work work) throws InterruptedException {
@@ -222,10 +228,17 @@ final class InstanceTasks implements AutoCloseable {
     }
 
     private static void every(ScheduledExecutorService clock, Duration period, Work work) {
-        var millis = period.toMillis();
+        every(clock, period, period, work);
+    }
+
+    private static void every(
+            ScheduledExecutorService clock, Duration first, Duration period, Work work) {
         var _ =
                 clock.scheduleWithFixedDelay(
-                        () -> attempt(work), millis, millis, TimeUnit.MILLISECONDS);
+                        () -> attempt(work),
+                        first.toMillis(),
+                        period.toMillis(),
+                        TimeUnit.MILLISECONDS);
     }
 
     /// Starts a reconciliation pass on its own thread, so that later passes handle the other

@@ -47,6 +47,7 @@ import dev.pileus.domain.schedules.SnapshotScheduler;
 import dev.pileus.domain.scriptlets.LiveClusterData;
 import dev.pileus.domain.scriptlets.ScriptletService;
 import dev.pileus.domain.volumes.VolumeCustody;
+import dev.pileus.domain.volumes.internal.UnknownDataWarnings;
 import dev.pileus.runtime.images.TemplateFiles;
 import dev.pileus.runtime.lxc.LxcContainers;
 import dev.pileus.runtime.lxc.LxcDevices;
@@ -90,6 +91,7 @@ final class InstanceWiring implements AutoCloseable {
     final InstanceRelocation relocation;
     private final InstanceTasks tasks;
     private final ConfinementWarnings confinement;
+    private final UnknownDataWarnings unknownData;
     private final InstanceAccessWiring access;
 
     /// Creates the instance services.
@@ -124,6 +126,14 @@ final class InstanceWiring implements AutoCloseable {
         confinement =
                 new ConfinementWarnings(
                         base.global, base.here, definitions.warnings(), containers.confinement());
+        unknownData =
+                new UnknownDataWarnings(
+                        base.global,
+                        base.here,
+                        definitions.pools(),
+                        peers,
+                        definitions.warnings(),
+                        storage::unknownImages);
         devices = containers.devices();
         power =
                 new InstanceRunner(
@@ -316,7 +326,7 @@ final class InstanceWiring implements AutoCloseable {
     /// @param storage recovers custom volumes before the instances that use them start
     AutoCloseable start(MoveWiring moveWiring, ImageAndVolumeWiring storage) {
         containers.resume();
-        tasks.start(moveWiring, storage.recovery);
+        tasks.start(moveWiring, storage.recovery, unknownData);
         tasks.schedule(
                 SnapshotScheduler.of(
                         base.localClock(),

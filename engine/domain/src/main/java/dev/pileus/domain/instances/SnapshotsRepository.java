@@ -58,6 +58,16 @@ public final class SnapshotsRepository {
                 .toList();
     }
 
+    /// Returns the names of all snapshots, by instance ID.
+    public static Map<Long, List<String>> names(Reader reader) {
+        var names = new HashMap<Long, List<String>>();
+        reader.select("SELECT instance_id, name FROM instances_snapshots")
+                .forEach(row ->
+                        names.computeIfAbsent(row.number("instance_id"), _ -> new ArrayList<>())
+                                .add(row.text("name")));
+        return names;
+    }
+
     /// Returns the API representations of the snapshots, by instance ID.
     ///
     /// @param project empty for all projects

@@ -8,6 +8,7 @@ public enum WarningType {
     OFFLINE_MEMBER("Offline cluster member", Severity.LOW),
     RESTORED_MEMBER("Cluster member restored from an old copy", Severity.HIGH),
     POOL_UNAVAILABLE("Storage pool unavailable", Severity.HIGH),
+    UNKNOWN_DATA("Storage holds data that the database does not know", Severity.MODERATE),
     SETTING_IGNORED("Configuration key has no effect", Severity.LOW),
     APPARMOR_DISABLED("AppArmor support has been disabled", Severity.LOW),
     SECCOMP_MISSING("Seccomp policy is missing", Severity.MODERATE),
