@@ -65,7 +65,7 @@ record BlockDeviceSource(PoolFolder folder, Map<String, String> config) implemen
         var device = device();
         if (device.isPresent()) {
             new BtrfsMount(folder.path()).mount(device.get(), BtrfsSource.options(Map.of()));
-            folder.requireNoVolumes();
+            folder.requireNoData();
         }
         erase(device);
     }

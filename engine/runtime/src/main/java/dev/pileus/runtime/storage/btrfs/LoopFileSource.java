@@ -4,6 +4,7 @@ import dev.pileus.api.ApiException;
 import dev.pileus.base.internal.Sizes;
 import dev.pileus.runtime.storage.PoolDevice;
 import dev.pileus.runtime.storage.dir.PoolFolder;
+import dev.pileus.runtime.storage.labels.LoopFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -19,6 +20,12 @@ record LoopFileSource(PoolFolder folder, Map<String, String> config, Path file)
         var bytes = PoolDevice.loopSize(folder.stateDir(), config);
         if (bytes < SMALLEST) {
             throw new ApiException(400, "A btrfs pool needs a size of at least 128MiB");
+        }
+        if (holdsOtherData()) {
+            throw new ApiException(
+                    400,
+                    "The loop file %s holds other data: choose another name for the pool, or move the file"
+                            .formatted(file));
         }
         folder.createParent();
         // Keeps an existing loop file: it is from an earlier attempt, or from an earlier pool whose
@@ -58,9 +65,18 @@ record LoopFileSource(PoolFolder folder, Map<String, String> config, Path file)
     public void delete() {
         if (Files.exists(file) && BtrfsMount.uuidOn(file).isPresent()) {
             new BtrfsMount(folder.path()).mount(file, BtrfsSource.options(Map.of()));
-            folder.requireNoVolumes();
+            folder.requireNoData();
+        } else if (holdsOtherData()) {
+            // Keeps the file that made the creation fail: it is not this pool's.
+            return;
         }
         erase();
+    }
+
+    /// Returns whether the file has another signature than that of btrfs, such as a zpool's.
+    private boolean holdsOtherData() {
+        return new LoopFile(folder.stateDir(), folder.pool()).holdsData()
+                && BtrfsMount.uuidOn(file).isEmpty();
     }
 
     private void erase() {

@@ -139,6 +139,24 @@ public record PoolFolder(Path stateDir, String pool, Path path) {
         }
     }
 
+    /// Throws 400 if the directory holds anything but an empty pool. Precedes the erasing of a file
+    /// system that the pool has to itself.
+    public void requireNoData() {
+        requireNoVolumes();
+        try (var entries = Files.list(path)) {
+            for (var entry : entries.toList()) {
+                if (!entry.endsWith(OWNER) && !PARTS.contains(entry.getFileName().toString())) {
+                    throw new ApiException(
+                            400,
+                            "Deleting the storage pool would erase '%s': move or remove it first"
+                                    .formatted(entry));
+                }
+            }
+        } catch (IOException e) {
+            throw unusable(e);
+        }
+    }
+
     /// Removes the pool's subdirectories and ownership marker, and the pool's directory if it is in
     /// the state directory; 400 if volumes or snapshots are left.
     public void delete() {

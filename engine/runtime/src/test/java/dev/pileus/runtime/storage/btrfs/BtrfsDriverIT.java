@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -77,6 +78,34 @@ class BtrfsDriverIT {
 
         driver().activate("p", config);
         assertThat(stored(config)).hasContent("kept");
+    }
+
+    @Test
+    void deletingAPoolErasesNoFilesBesideItsVolumes() throws IOException {
+        for (var keys : List.of(Map.of("size", "256MiB"), Map.of("source", device()))) {
+            var config = driver().create("p", keys);
+            var file = Files.writeString(host.resolve("state/storage-pools/p/saved"), "kept");
+
+            assertThatThrownBy(() -> driver().delete("p", config))
+                    .hasMessageContaining(file.toString());
+
+            assertThat(file).hasContent("kept");
+            Files.delete(file);
+            driver().delete("p", config);
+        }
+    }
+
+    @Test
+    void aLoopFileWithOtherDataSurvivesAFailedPool() throws IOException {
+        var file = Files.createDirectories(host.resolve("state/disks")).resolve("p.img").toString();
+        Command.of("truncate", "--size=16M", file).output();
+        Command.of("mkswap", file).output();
+
+        assertThatThrownBy(() -> driver().create("p", Map.of("size", "256MiB")))
+                .hasMessageContaining("holds other data");
+        driver().delete("p", Map.of("size", "256MiB"));
+
+        assertThat(signature(file)).isEqualTo("swap");
     }
 
     @Test
