@@ -92,6 +92,7 @@ abstract class StorageScenario {
             snapshotAndRestore(folders);
             move(folders);
             exportAndImport(folders);
+            keepUnknownVolumes(folders);
             whileInUse(cluster);
             delete();
 
@@ -259,6 +260,52 @@ abstract class StorageScenario {
         assertNotes("c2", folders, "old");
         cluster.incus("delete", "--force", "c2");
         cluster.incus("storage", "volume", "delete", POOL, "v2");
+    }
+
+    /// Hides `c1` and `v1` from the database by renaming their rows, and tries to take their names.
+    private void keepUnknownVolumes(List<String> folders) {
+        cluster.incus("stop", "c1");
+        sql("UPDATE instances SET name = 'hidden'");
+        sql("UPDATE storage_volumes SET name = 'hidden'");
+
+        cluster.incus("storage", "volume", "create", POOL, "v2", "--target", "m2");
+        assertOccupied("storage", "volume", "create", POOL, "v1", "--target", "m2");
+        assertOccupied(
+                "storage",
+                "volume",
+                "copy",
+                POOL + "/v2",
+                POOL + "/v1",
+                "--target",
+                "m2",
+                "--destination-target",
+                "m2");
+        assertOccupied("storage", "volume", "rename", POOL, "v2", "v1");
+        cluster.incus("storage", "volume", "delete", POOL, "v2");
+        if (has(PoolFeature.INSTANCES)) {
+            refuseInstancesNamedC1();
+        }
+
+        sql("UPDATE instances SET name = 'c1'");
+        sql("UPDATE storage_volumes SET name = 'v1'");
+        cluster.incus("start", "c1");
+        assertNotes("c1", folders, "exported");
+    }
+
+    private void refuseInstancesNamedC1() {
+        cluster.incus("init", PileusCluster.IMAGE, "c2", "-s", POOL, "--target", "m1");
+        assertOccupied("init", PileusCluster.IMAGE, "c1", "-s", POOL, "--target", "m2");
+        assertOccupied("copy", "c2", "c1", "--target", "m2");
+        assertOccupied("move", "c2", "c1", "--target", "m2");
+        cluster.incus("delete", "c2");
+    }
+
+    private void assertOccupied(String... words) {
+        assertThatThrownBy(() -> cluster.incus(words)).hasMessageContaining("already holds");
+    }
+
+    private void sql(String statement) {
+        cluster.incus("admin", "sql", "global", statement);
     }
 
     private void delete() {

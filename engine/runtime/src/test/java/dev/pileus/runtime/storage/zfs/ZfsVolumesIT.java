@@ -10,6 +10,7 @@ import dev.pileus.domain.storage.VolumeName;
 import dev.pileus.domain.storage.VolumeName.Purpose;
 import dev.pileus.runtime.storage.MountPoints;
 import dev.pileus.runtime.storage.VolumeDriverContract;
+import dev.pileus.testkit.Command;
 import dev.pileus.testkit.RealZfs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,6 +61,22 @@ class ZfsVolumesIT extends VolumeDriverContract {
         driver().tidy();
 
         assertThat(read(volume, name)).isEqualTo("one");
+    }
+
+    @Test
+    void destroysWhatAnAdministratorLabelsAsUnused() throws Exception {
+        var volume = filled("a", "one");
+        driver().snapshot(volume, "s");
+        driver().unmount(volume);
+        var dataset = driver().location(volume, CURRENT);
+
+        for (var location : List.of(driver().location(volume, "s"), dataset)) {
+            Command.of("zfs", "set", "pileus:label=v1/unused", location).output();
+        }
+        driver().tidy();
+
+        assertThat(driver().exists(volume)).isFalse();
+        assertThat(Command.of("zfs", "list", "-H", "-o", "name").output()).doesNotContain(dataset);
     }
 
     @Test
