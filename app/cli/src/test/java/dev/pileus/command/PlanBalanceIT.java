@@ -1,18 +1,23 @@
 package dev.pileus.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.RealIncus;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// `plan balance` and `apply` part three replicas that share a member.
+/// `plan balance` and `apply` part replicas that share a member.
 @RealIncus
 class PlanBalanceIT {
+    private static final Duration LIMIT = Duration.ofMinutes(3);
+
     @TempDir private Path directory;
+    private int savedPlans;
 
     @Test
     void mendsABrokenRuleAndThenProposesNothing(IncusCluster cluster) {
@@ -44,6 +49,50 @@ class PlanBalanceIT {
         } finally {
             cluster.tidy();
         }
+    }
+
+    @Test
+    void waitsForASlowShutdownAndReportsAStopByForce(IncusCluster cluster) {
+        cluster.tidy();
+        try {
+            launchReplicas(cluster, "trap 'sleep 33; echo clean >/ended; exit 0' PWR", 120);
+            var slow = run("apply", savedBalance(cluster.socket("m1")), "--yes");
+
+            assertThat(slow.status()).as(slow.toString()).isZero();
+            assertThat(slow.out()).contains("may take up to 120 s");
+            var moved = cluster.client("list", "-c", "nL", "-f", "csv").lines().filter(line -> !line.endsWith(",m1")).findFirst().orElseThrow().replaceFirst(",.*", "");
+            assertThat(cluster.client("file", "pull", moved + "/ended", "-")).isEqualTo("clean");
+
+            cluster.tidy();
+            launchReplicas(cluster, "trap '' PWR", 3);
+            var forced = run("apply", savedBalance(cluster.socket("m1")), "--yes");
+
+            assertThat(forced.status()).as(forced.toString()).isEqualTo(5);
+            assertThat(forced.toString()).contains("within 3 s, and was stopped by force").doesNotContain("The result is as planned");
+            assertThat(cluster.client("list", "-c", "s", "-f", "csv").lines()).containsOnly("RUNNING");
+        } finally {
+            cluster.tidy();
+        }
+    }
+
+    /// Starts two replicas on m1, whose init has the given handler of the shutdown signal.
+    private static void launchReplicas(IncusCluster cluster, String trap, int timeout) {
+        var init = "#!/bin/sh\n" + trap + "\n: >/booted\nwhile sleep 3600 & wait $!; do :; done";
+        var install = "echo \"$0\" >/next; busybox chmod +x /next; busybox mv /next /sbin/init";
+        for (var name : List.of("db-1", "db-2")) {
+            cluster.launch(name, "m1");
+            cluster.client("config", "set", name, "user.pileus.apart=db", "limits.memory=64MiB", "boot.host_shutdown_timeout=" + timeout);
+            cluster.client("exec", name, "--", "sh", "-ec", install, init);
+            cluster.client("restart", "--force", name);
+            await().atMost(LIMIT).until(() -> cluster.client("exec", name, "--", "ls", "/").contains("booted"));
+        }
+    }
+
+    private String savedBalance(Path socket) {
+        var file = directory.resolve("plan-" + ++savedPlans + ".yaml").toString();
+        var planned = run("plan", "balance", "--max-moves=1", "--connect=unix:" + socket, "-o", file);
+        assertThat(planned.status()).as(planned.toString()).isZero();
+        return file;
     }
 
     private InProcessCommand.Result run(String... arguments) {

@@ -59,6 +59,8 @@ class InstanceMoveIT {
             window.awaitImage("c1", TIMEOUT, image -> !image.instances().isEmpty());
             robot.drag(dotOn(window, "m1"), pointOn(window, "m2"));
             window.awaitSaid("Move c1 to m2");
+            window.awaitSaid("c1 may take up to 30 s to shut down.");
+            window.photograph("move-plan");
             var summaries = activitySummaries(window);
             window.click("#plan-run");
             window.awaitNotice();

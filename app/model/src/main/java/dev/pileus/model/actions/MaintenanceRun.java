@@ -1,6 +1,5 @@
 package dev.pileus.model.actions;
 
-import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Operation;
 import dev.pileus.base.internal.Retry;
@@ -12,12 +11,16 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.actions.PlanResult.Ending;
 import dev.pileus.model.internal.maintenance.DisplacedInstances;
 import dev.pileus.model.internal.maintenance.LeaderHeartbeat;
+import dev.pileus.model.internal.power.InstanceStop;
+import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.state.OperationKind;
+import dev.pileus.model.internal.state.ShutdownLimit;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.Plan;
 import dev.pileus.model.plan.PlanStep;
 import dev.pileus.model.plan.PlanStep.Sentence;
 import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Phrase;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
@@ -106,11 +109,15 @@ public final class MaintenanceRun {
     /// by force; one that is already gone counts as stopped.
     private Ending run(PlanStep step) {
         var ending = new Request(server, step, silence, false).run();
-        if (!(step.sentence() instanceof Sentence.StopEphemeral)) {
+        if (!(step.sentence() instanceof Sentence.StopEphemeral(_, var instance))) {
             return ending;
         }
         if (ending instanceof Ending.Failed) {
             ending = new Request(server, step, silence, true).run();
+            if (ending instanceof Ending.Done) {
+                var forced = Phrase.of("pause.forced.ephemeral", instance.title());
+                ReadBack.running().ifPresent(readBack -> readBack.note(forced));
+            }
         }
         return ending instanceof Ending.NotBegun(_, _, Failure.Refused(var status, _))
                         && status == HttpURLConnection.HTTP_NOT_FOUND
@@ -140,8 +147,6 @@ public final class MaintenanceRun {
         /// The timeout of one request that waits for the operation, which itself may take hours.
         private static final Duration NEWS = Duration.ofMinutes(1);
 
-        private static final int SECONDS_TO_STOP = 30;
-
         private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
         Ending run() {
@@ -162,14 +167,16 @@ public final class MaintenanceRun {
                         server.members().evacuate(member, mode.word());
                 case Sentence.Restore(var member, var mode) ->
                         server.members().restore(member, mode.word());
-                case Sentence.StopEphemeral(_, var instance) ->
-                        server.instances()
-                                .change(
-                                        instance.project(),
-                                        instance.name(),
-                                        new InstanceStateChange(
-                                                "stop", SECONDS_TO_STOP, force, false));
+                case Sentence.StopEphemeral(_, var instance) -> stop(instance);
             };
+        }
+
+        private Accepted stop(InstanceKey key) {
+            if (force) {
+                return InstanceStop.requestForce(server, key);
+            }
+            var instance = server.instances().get(key.project(), key.name()).value();
+            return InstanceStop.requestShutdown(server, ShutdownLimit.beforeForce(instance));
         }
 
         private static boolean mayHaveBegun(Failure failure) {

@@ -26,8 +26,6 @@ record ReplicaMoves(ServerApi server, EvacuationPlan plan) {
     /// Formats a failure in place of the server's words, which are English too.
     private static final Messages ENGLISH = new Messages(Language.ENGLISH, Clock.systemUTC());
 
-    private static final int SECONDS_TO_STOP = 30;
-
     /// Returns the first failure or the user's cancellation, after which nothing more is stopped.
     Optional<Ending> run() {
         for (var move : ReplicaMove.in(plan)) {
@@ -53,7 +51,7 @@ record ReplicaMoves(ServerApi server, EvacuationPlan plan) {
         var key = move.instance();
         var read = server.instances().get(key.project(), key.name());
         var instance = read.value();
-        var relocation = new Relocation(key, move.target(), secondsToStop(instance));
+        var relocation = new Relocation(key, move.target());
         if (instance.location().equals(plan.member())) {
             boolean marks = instance.volatileKey(Instance.EVACUATE_ORIGIN).isEmpty();
             if (marks) {
@@ -101,10 +99,5 @@ record ReplicaMoves(ServerApi server, EvacuationPlan plan) {
         var update = instance.writable().withConfig(config);
         var accepted = server.instances().update(instance.project(), instance.name(), update, etag);
         OperationWaiter.finish(server, accepted, Duration.ofMinutes(5));
-    }
-
-    private static int secondsToStop(Instance instance) {
-        var seconds = instance.setting("boot.host_shutdown_timeout");
-        return seconds.matches("\\d{1,9}") ? Integer.parseInt(seconds) : SECONDS_TO_STOP;
     }
 }

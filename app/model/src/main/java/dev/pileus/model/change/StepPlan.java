@@ -6,6 +6,8 @@ import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.StatedResults;
+import dev.pileus.model.internal.state.ShutdownLimit;
+import dev.pileus.model.internal.state.ShutdownLimit.Stopping;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -198,6 +200,8 @@ public interface StepPlan extends PlannedChange {
                 steps().stream().flatMap(step -> Expecting.of(step.task()).stream()).toList());
         var rows = rows(messages);
         var obstacles = obstacles();
+        var steps = steps();
+        var limits = steps.stream().flatMap(step -> Stopping.of(step.task()).stream()).toList();
         return new PlanSheet(
                 messages.text(text("title")),
                 messages.text(subtitle()),
@@ -211,8 +215,10 @@ public interface StepPlan extends PlannedChange {
                 rows,
                 "",
                 "",
-                Stream.concat(obstacles.stream(), cautions().stream()).toList(),
-                steps().stream()
+                Stream.of(obstacles, cautions(), ShutdownLimit.remarks(limits))
+                        .flatMap(List::stream)
+                        .toList(),
+                steps.stream()
                         .map(Step::command)
                         .filter(command -> !command.isEmpty())
                         .collect(Collectors.joining("\n")),

@@ -12,8 +12,10 @@ import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.internal.expected.ExpectedInstance;
 import dev.pileus.model.internal.expected.ExpectedStatus;
 import dev.pileus.model.internal.instances.StartLog;
+import dev.pileus.model.internal.power.InstanceStop;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.state.ShutdownLimit;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
@@ -160,7 +162,6 @@ public record PowerChange(
     private record Change(InstanceKey instance, Power power, boolean force)
             implements Task, Expecting {
         private static final Duration TIMEOUT = Duration.ofMinutes(5);
-        private static final int SECONDS_TO_STOP = 30;
 
         @Override
         public List<Postcondition> postconditions() {
@@ -176,20 +177,41 @@ public record PowerChange(
 
         @Override
         public void run(ServerApi server) {
-            var action = power == Power.RESTART && !isUp(server) ? Power.START : power;
-            var change = new InstanceStateChange(action.word(), SECONDS_TO_STOP, force, false);
-            var accepted = server.instances().change(instance.project(), instance.name(), change);
             try {
-                OperationWaiter.finish(server, accepted, TIMEOUT);
+                switch (power) {
+                    case STOP -> stop(server);
+                    case RESTART -> restart(server);
+                    case START, FREEZE, UNFREEZE -> change(server, power, 0);
+                }
             } catch (FailedException failure) {
                 throw StartLog.explain(failure, server, instance);
             }
         }
 
-        /// Returns whether the instance is up. An earlier restart may have stopped it without
-        /// starting it again.
-        private boolean isUp(ServerApi server) {
-            return server.instances().get(instance.project(), instance.name()).value().isUp();
+        private void stop(ServerApi server) {
+            if (force) {
+                InstanceStop.force(server, instance);
+            } else {
+                InstanceStop.shutDown(server, ShutdownLimit.forPowerChange(read(server)));
+            }
+        }
+
+        /// Starts an instance that is down: an earlier restart may have stopped it without starting
+        /// it again.
+        private void restart(ServerApi server) {
+            var now = read(server);
+            var action = now.isUp() ? Power.RESTART : Power.START;
+            change(server, action, ShutdownLimit.forPowerChange(now).seconds());
+        }
+
+        private void change(ServerApi server, Power action, int secondsToStop) {
+            var change = new InstanceStateChange(action.word(), secondsToStop, force, false);
+            var accepted = server.instances().change(instance.project(), instance.name(), change);
+            OperationWaiter.finish(server, accepted, TIMEOUT.plusSeconds(secondsToStop));
+        }
+
+        private Instance read(ServerApi server) {
+            return server.instances().get(instance.project(), instance.name()).value();
         }
     }
 }

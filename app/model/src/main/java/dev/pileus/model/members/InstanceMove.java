@@ -10,6 +10,7 @@ import dev.pileus.model.internal.apart.ApartBreaks;
 import dev.pileus.model.internal.forecast.start.ReplicaStops;
 import dev.pileus.model.internal.maintenance.ReplicaReadiness;
 import dev.pileus.model.internal.planning.PlanFacts;
+import dev.pileus.model.internal.state.ShutdownLimit;
 import dev.pileus.model.plan.InstancePrediction;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
@@ -87,7 +88,14 @@ public record InstanceMove(
     /// The move of one instance from its current member to the target.
     ///
     /// @param disk the instance's disk usage in bytes; 0 if the server does not report it
-    record Move(InstanceKey instance, String from, String target, Manner manner, long disk) {
+    /// @param shutdown applies if the instance restarts
+    record Move(
+            InstanceKey instance,
+            String from,
+            String target,
+            Manner manner,
+            long disk,
+            ShutdownLimit shutdown) {
         /// The assumed transfer rate, that of a 1 Gbit/s network.
         private static final long BYTES_PER_SECOND = 100_000_000;
 
@@ -105,7 +113,8 @@ public record InstanceMove(
                     instance.location(),
                     target,
                     InstanceMove.manner(instance),
-                    disk);
+                    disk,
+                    ShutdownLimit.beforeForce(instance));
         }
 
         /// Returns the move of an instance; a rescue if its member is unreachable and the instance
@@ -125,7 +134,8 @@ public record InstanceMove(
                     instance.location(),
                     target,
                     ran ? Manner.RESCUED_AND_STARTED : Manner.RESCUED,
-                    0);
+                    0,
+                    ShutdownLimit.beforeForce(instance));
         }
 
         /// Returns the move from a member that answers; with a restart if the server would refuse
@@ -133,7 +143,13 @@ public record InstanceMove(
         private static Move ordinary(ClusterImage image, Instance instance, String target) {
             var move = of(instance, target);
             return image.capabilities().needsRestartToMigrateLive(instance)
-                    ? new Move(move.instance, move.from, target, Manner.RESTARTS, move.disk)
+                    ? new Move(
+                            move.instance,
+                            move.from,
+                            target,
+                            Manner.RESTARTS,
+                            move.disk,
+                            move.shutdown)
                     : move;
         }
 

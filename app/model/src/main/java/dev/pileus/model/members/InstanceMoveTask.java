@@ -7,18 +7,24 @@ import dev.pileus.model.internal.expected.InstanceGoal;
 import dev.pileus.model.internal.maintenance.Relocation;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.state.ShutdownLimit;
+import dev.pileus.model.internal.state.ShutdownLimit.Stopping;
 import dev.pileus.model.members.InstanceMove.Manner;
 import dev.pileus.model.members.InstanceMove.Move;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// Moves one instance, through a [Relocation].
 ///
 /// @param cautions those of the plan, whose announced losses are no differences
-record InstanceMoveTask(Move move, List<Remark> cautions) implements Task, Expecting {
-    private static final int SECONDS_TO_STOP = 30;
+record InstanceMoveTask(Move move, List<Remark> cautions) implements Task, Expecting, Stopping {
+    @Override
+    public Optional<ShutdownLimit> shutdown() {
+        return Optional.of(move.shutdown()).filter(_ -> move.manner() == Manner.RESTARTS);
+    }
 
     @Override
     public List<Postcondition> postconditions() {
@@ -41,7 +47,7 @@ record InstanceMoveTask(Move move, List<Remark> cautions) implements Task, Expec
 
     @Override
     public void run(ServerApi server) {
-        var relocation = new Relocation(move.instance(), move.target(), SECONDS_TO_STOP);
+        var relocation = new Relocation(move.instance(), move.target());
         if (move.manner() == Manner.RESTARTS) {
             relocation.moveWithRestart(server);
             return;

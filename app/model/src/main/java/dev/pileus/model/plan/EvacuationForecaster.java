@@ -66,6 +66,12 @@ record EvacuationForecaster(
         var cautions = new ArrayList<>(starts.cautions());
         cautions.addAll(EvacuationCautions.of(this, forecasts, quorum));
         moves.forEach(move -> cautions.add(move.note().caution()));
+        var restarting =
+                moves.stream()
+                        .flatMap(move -> image.instance(move.instance()).stream())
+                        .filter(this::restarts)
+                        .toList();
+        ReplicaMove.shutdownNotes(restarting).forEach(note -> cautions.add(note.caution()));
         return new EvacuationPlan(
                 member,
                 mode,
@@ -154,6 +160,10 @@ record EvacuationForecaster(
         return Stream.concat(stops, Stream.of(evacuation(commands, moves))).toList();
     }
 
+    private boolean restarts(Instance moved) {
+        return moved.isUp() && !new InstancePrediction(image).migratesLive(moved, mode);
+    }
+
     /// Returns the step of the evacuation, which begins with the plan's own moves.
     private PlanStep evacuation(StockCommands commands, List<ReplicaMove> moves) {
         var lines = new ArrayList<String>();
@@ -167,7 +177,7 @@ record EvacuationForecaster(
             }
             var carry = commands.move(move.instance(), move.target());
             lines.addAll(
-                    instance.isUp() && !new InstancePrediction(image).migratesLive(instance, mode)
+                    restarts(instance)
                             ? List.of(
                                     commands.of("stop", name, project),
                                     carry,

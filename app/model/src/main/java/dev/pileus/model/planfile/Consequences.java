@@ -7,6 +7,7 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.instances.PowerChange;
 import dev.pileus.model.internal.forecast.start.ReplicaStops;
 import dev.pileus.model.internal.planning.Identifying;
+import dev.pileus.model.internal.state.ShutdownLimit;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.members.InstanceTexts;
 import dev.pileus.model.members.QuorumTexts;
@@ -136,10 +137,12 @@ final class Consequences {
     }
 
     /// Omits that replicas were not asked: `pileus plan` cannot ask them, and `pileus apply` does.
+    /// Omits the shutdown limits, which earlier releases did not save and each stop reads anew.
     private static Stream<Remark> warnings(PlannedChange plan, PlanSheet sheet) {
         return Stream.of(sheet.remarks(), plan.obstacles(), plan.cautions())
                 .flatMap(List::stream)
-                .filter(one -> !ReplicaStops.isUnasked(one));
+                .filter(one -> !ReplicaStops.isUnasked(one))
+                .filter(remark -> !ShutdownLimit.isNamedBy(remark));
     }
 
     private static Consequence remark(Remark remark, Messages messages) {

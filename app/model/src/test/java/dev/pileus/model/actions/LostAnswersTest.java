@@ -12,6 +12,7 @@ import dev.pileus.model.internal.readback.FakeTimer;
 import dev.pileus.model.internal.readback.ResultReport;
 import dev.pileus.model.internal.readback.ServerChange;
 import dev.pileus.model.members.MemberRemoval;
+import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
 import dev.pileus.model.plan.StockCommands;
@@ -232,8 +233,11 @@ class LostAnswersTest {
         return server.requests().stream().filter(one -> one.startsWith(POWER)).toList();
     }
 
-    private static Sample move() {
-        var move = new Relocation(new InstanceKey("default", "web"), "m2", 30);
+    private Sample move() {
+        server.answers(
+                "GET /1.0/instances/web",
+                Json.mapper().writeValueAsString(Guest.running("web").instance()));
+        var move = new Relocation(new InstanceKey("default", "web"), "m2");
         return new Sample(move::moveWithRestart);
     }
 

@@ -7,8 +7,10 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.internal.power.InstanceStop;
 import dev.pileus.model.internal.readback.LostAnswers;
 import dev.pileus.model.internal.readiness.ReadinessCheck;
+import dev.pileus.model.internal.state.ShutdownLimit;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
@@ -17,7 +19,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /// The requests that move one instance to another member. They throw as a [Task] does.
-public record Relocation(InstanceKey instance, String target, int secondsToStop) {
+public record Relocation(InstanceKey instance, String target) {
     /// Receives why an evacuation's own move has failed, which its released result has in English.
     public static final ScopedValue<Consumer<Phrase>> FAILURE = ScopedValue.newInstance();
 
@@ -26,8 +28,13 @@ public record Relocation(InstanceKey instance, String target, int secondsToStop)
     /// Stops, moves and starts the instance. It is started again if the move fails, but not while
     /// the move may still be running: a start can abort it.
     public void moveWithRestart(ServerApi server) {
+        var found = read(server);
+        if (found.ephemeral()) {
+            // It has become so since the plan, and the stop would delete it.
+            throw new FailedException(Phrase.of("members.move.ephemeral", instance.title()));
+        }
         try {
-            stop(server);
+            InstanceStop.shutDown(server, ShutdownLimit.beforeForce(found));
         } catch (ClientException | FailedException failure) {
             // Passes no cause on, since the move is not in doubt: it was never requested.
             throw LostAnswers.mayHaveTakenEffect(failure)
@@ -78,7 +85,7 @@ public record Relocation(InstanceKey instance, String target, int secondsToStop)
 
     /// Starts the instance even if the user has cancelled, since it would otherwise stay stopped.
     private void start(ServerApi server) {
-        ScopedValue.where(Task.STOPPED, () -> false).run(() -> change(server, "start", false));
+        ScopedValue.where(Task.STOPPED, () -> false).run(() -> requestStart(server));
     }
 
     private FailedException failed(String key, RuntimeException cause) {
@@ -113,20 +120,8 @@ public record Relocation(InstanceKey instance, String target, int secondsToStop)
         OperationWaiter.finish(server, accepted, TIMEOUT);
     }
 
-    /// Stops the instance, by force if a clean shutdown fails or times out, as an evacuation does.
-    private void stop(ServerApi server) {
-        try {
-            change(server, "stop", false);
-        } catch (ClientException | FailedException stubborn) {
-            if (Task.isStopped() || LostAnswers.mayHaveTakenEffect(stubborn)) {
-                throw stubborn;
-            }
-            change(server, "stop", true);
-        }
-    }
-
-    private void change(ServerApi server, String action, boolean force) {
-        var change = new InstanceStateChange(action, secondsToStop, force, false);
+    private void requestStart(ServerApi server) {
+        var change = new InstanceStateChange("start", 0, false, false);
         var accepted = server.instances().change(instance.project(), instance.name(), change);
         OperationWaiter.finish(server, accepted, TIMEOUT);
     }

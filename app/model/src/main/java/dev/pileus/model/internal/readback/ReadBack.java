@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -58,6 +59,11 @@ public final class ReadBack {
     /// @throws java.util.NoSuchElementException outside a run
     public static ReadBack current() {
         return CURRENT.get();
+    }
+
+    /// Returns the [#current] read-back; empty outside a run.
+    public static Optional<ReadBack> running() {
+        return CURRENT.isBound() ? Optional.of(CURRENT.get()) : Optional.empty();
     }
 
     /// Returns the binding that makes this read-back the [#current] one.

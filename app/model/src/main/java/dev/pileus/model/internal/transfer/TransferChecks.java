@@ -6,6 +6,7 @@ import dev.pileus.model.internal.backup.restore.ImportLimits;
 import dev.pileus.model.internal.backup.restore.TargetCheck;
 import dev.pileus.model.internal.instances.copies.DeviceFilters;
 import dev.pileus.model.internal.server.InternalCapabilities;
+import dev.pileus.model.internal.state.ShutdownLimit;
 import dev.pileus.model.internal.transfer.TransferOptions.Kind;
 import dev.pileus.model.internal.transfer.TransferOptions.Mode;
 import dev.pileus.model.plan.Doubt;
@@ -116,6 +117,7 @@ final class TransferChecks {
                     title,
                     "security.protection.start");
             cautions.add(Remark.caution("copies.stops", title));
+            cautions.addAll(ShutdownLimit.remarks(List.of(ShutdownLimit.forDiskWork(instance))));
         }
         losses.add(
                 Phrase.of(

@@ -9,8 +9,10 @@ import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.internal.exports.ProgressTask;
+import dev.pileus.model.internal.power.InstanceStop;
 import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.readback.ResultReport;
+import dev.pileus.model.internal.state.ShutdownLimit;
 import dev.pileus.model.internal.transfer.TransferOptions.Mode;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
@@ -34,8 +36,6 @@ final class TransferRun {
     private static final Duration TIMEOUT = Duration.ofHours(6);
     private static final InstanceStateChange POWER_ON =
             new InstanceStateChange("start", 0, false, false);
-    private static final InstanceStateChange SHUT_DOWN =
-            new InstanceStateChange("stop", 120, false, false);
 
     private final TransferSurvey survey;
     private final ServerApi source;
@@ -121,7 +121,7 @@ final class TransferRun {
         }
         begun.add(stage);
         switch (stage) {
-            case STOP -> change(source, survey.key(), SHUT_DOWN);
+            case STOP -> InstanceStop.shutDown(source, ShutdownLimit.forDiskWork(sent.instance()));
             case SEND -> send(share);
             case VERIFY -> verify();
             case START -> {
@@ -312,7 +312,7 @@ final class TransferRun {
             var now = InstanceReading.find(target, copy);
             if (now.isPresent() && !now.get().isStopped()) {
                 // A guest that is still booting ignores the request to shut down.
-                change(target, copy, new InstanceStateChange("stop", 0, true, false));
+                InstanceStop.force(target, copy);
             }
             now.ifPresent(_ -> AutostartHold.apply(target, copy, AutostartHold::held));
             return true;

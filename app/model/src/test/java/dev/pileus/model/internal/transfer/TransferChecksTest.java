@@ -75,6 +75,12 @@ class TransferChecksTest {
     }
 
     @Test
+    void aMoveNamesTheShutdownLimit() {
+        var plan = plan(Kind.MOVE, WEB.with("boot.host_shutdown_timeout", "900"), cluster());
+        assertThat(text(plan.cautions())).contains("web may take up to 900 s", "not be forced");
+    }
+
+    @Test
     void asksBeforeAMoveLeavesADiskBehind() {
         var plan = plan(Kind.MOVE, WEB.device("data", "type=disk", "source=/srv"), cluster());
         assertThat(plan.losses()).contains(Phrase.of("transfer.disks.consent", "data"));

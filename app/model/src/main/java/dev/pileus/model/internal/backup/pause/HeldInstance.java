@@ -12,7 +12,9 @@ import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.backup.pause.InterruptionTarget.Action;
 import dev.pileus.model.internal.backup.pause.Obligation.Stage;
+import dev.pileus.model.internal.power.InstanceStop;
 import dev.pileus.model.internal.readiness.InstanceCommand;
+import dev.pileus.model.internal.state.ShutdownLimit;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -48,7 +50,7 @@ final class HeldInstance {
         this.target = target;
         this.key = target.key();
         this.found = read();
-        this.obligation = new Obligation(key, Stage.RUNNING, null, null);
+        this.obligation = new Obligation(key, Stage.RUNNING, null);
     }
 
     /// Returns what is done to the instance, which may be less than what was asked.
@@ -57,6 +59,13 @@ final class HeldInstance {
             return Action.NONE;
         }
         return target.action() == Action.STOP && found.ephemeral() ? Action.PAUSE : target.action();
+    }
+
+    /// Returns how long the instance may take to shut down; zero unless it is stopped.
+    Duration shutdown() {
+        return action() == Action.STOP
+                ? ShutdownLimit.forDiskWork(found).duration()
+                : Duration.ZERO;
     }
 
     /// Starts the watchdog and marks the instance, as far as they are needed.
@@ -72,7 +81,7 @@ final class HeldInstance {
         if (action() != Action.NONE) {
             var now = run.time().instant();
             var mark = PauseMark.own(found, action() == Action.STOP, now, longest);
-            announce(new Obligation(key, Stage.RUNNING, mark, null), null);
+            announce(new Obligation(key, Stage.RUNNING, mark, null, shutdown()), null);
             mark.write(api, now);
         }
     }
@@ -94,17 +103,13 @@ final class HeldInstance {
 
     /// Freezes the instance or shuts it down, and waits for that.
     ///
-    /// @param wait for the server
+    /// @param wait for the server; for a shutdown, the longest of the group
     /// @param limit after which the watchdog resumes the instance
     void interrupt(Duration wait, Duration limit) {
         boolean stop = action() == Action.STOP;
         announce(obligation.at(Stage.REQUESTED), stop ? wait.plus(limit) : limit);
-        var change =
-                new InstanceStateChange(
-                        stop ? "stop" : "freeze", (int) wait.toSeconds(), false, false);
         try {
-            if (api.instances().change(key.project(), key.name(), change)
-                    instanceof Accepted.Running(var operation)) {
+            if (request(wait) instanceof Accepted.Running(var operation)) {
                 switch (api.operations().await(operation, stop ? wait.plus(GRACE) : wait)) {
                     case OperationOutcome.Succeeded _ -> {}
                     case OperationOutcome.Failed(_, var error) -> {
@@ -123,6 +128,14 @@ final class HeldInstance {
             throw failed(ErrorTexts.of(e));
         }
         announce(obligation.at(Stage.ANSWERED), stop ? wait.plus(limit) : limit);
+    }
+
+    private Accepted request(Duration wait) {
+        if (action() == Action.STOP) {
+            return InstanceStop.requestShutdown(api, ShutdownLimit.forDiskWork(found));
+        }
+        var freeze = new InstanceStateChange("freeze", (int) wait.toSeconds(), false, false);
+        return api.instances().change(key.project(), key.name(), freeze);
     }
 
     private FailedException failed(Phrase reason) {

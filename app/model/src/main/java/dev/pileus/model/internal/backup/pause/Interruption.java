@@ -106,14 +106,20 @@ public final class Interruption implements AutoCloseable {
                         .filter(one -> !one.before().isEmpty() || !one.after().isEmpty())
                         .map(InterruptionTarget::commandLimit)
                         .max(Duration::compareTo);
-        var shutdown = with(Action.STOP).isEmpty() ? Duration.ZERO : Obligation.SHUTDOWN;
-        return limit.plus(MARGIN).plus(shutdown).plus(commands.orElse(Duration.ZERO));
+        return limit.plus(MARGIN).plus(longestShutdown()).plus(commands.orElse(Duration.ZERO));
+    }
+
+    private Duration longestShutdown() {
+        return instances.stream()
+                .map(HeldInstance::shutdown)
+                .max(Duration::compareTo)
+                .orElse(Duration.ZERO);
     }
 
     private boolean holdAndResume() {
         var intact = new AtomicBoolean();
         try {
-            each(with(Action.STOP), one -> one.interrupt(Obligation.SHUTDOWN, limit));
+            each(with(Action.STOP), one -> one.interrupt(longestShutdown(), limit));
             requireNotStopped();
             var end = with(Action.NONE).equals(instances) ? Deadline.never() : Deadline.in(limit);
             each(with(Action.PAUSE), one -> one.interrupt(FREEZE, limit));

@@ -67,7 +67,7 @@ public final class Interruptions implements AutoCloseable {
     private void recover(Instance instance) {
         var key = InstanceKey.of(instance);
         var mark = PauseMark.of(instance);
-        var left = new Obligation(key, Obligation.Stage.ANSWERED, mark.orElse(null), null);
+        var left = new Obligation(key, Obligation.Stage.ANSWERED, mark.orElse(null));
         boolean held = mark.filter(one -> one.holds(instance)).isPresent();
         try {
             if (held) {

@@ -26,11 +26,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param mark null if the instance is neither paused nor stopped
 /// @param after null if no command is due
+/// @param shutdown how long a requested stop may take; zero for a pause
 record Obligation(
-        InstanceKey key, Stage stage, @Nullable PauseMark mark, @Nullable InstanceCommand after) {
-    /// How long a clean shutdown may take.
-    static final Duration SHUTDOWN = Duration.ofMinutes(2);
-
+        InstanceKey key,
+        Stage stage,
+        @Nullable PauseMark mark,
+        @Nullable InstanceCommand after,
+        Duration shutdown) {
     /// How long a request that was not answered may still take to arrive.
     private static final Duration IN_FLIGHT = Duration.ofSeconds(15);
 
@@ -46,12 +48,16 @@ record Obligation(
         ANSWERED
     }
 
+    Obligation(InstanceKey key, Stage stage, @Nullable PauseMark mark) {
+        this(key, stage, mark, null, Duration.ZERO);
+    }
+
     Obligation at(Stage next) {
-        return new Obligation(key, next, mark, after);
+        return new Obligation(key, next, mark, after, shutdown);
     }
 
     Obligation withAfter(@Nullable InstanceCommand command) {
-        return new Obligation(key, stage, mark, command);
+        return new Obligation(key, stage, mark, command, shutdown);
     }
 
     /// Unfreezes or starts the instance, and repeats that after failures.
@@ -62,7 +68,7 @@ record Obligation(
         if (stage == Stage.RUNNING || mark == null) {
             return this;
         }
-        var doubt = Deadline.in(mark.stop() ? SHUTDOWN.plus(IN_FLIGHT) : IN_FLIGHT);
+        var doubt = Deadline.in(shutdown.plus(IN_FLIGHT));
         var end = Deadline.in(patience);
         boolean pending = stage == Stage.REQUESTED;
         while (true) {
@@ -86,7 +92,7 @@ record Obligation(
                 }
             } catch (ClientException | FailedException e) {
                 if (e instanceof ClientException gone && gone.isNotFound()) {
-                    return new Obligation(key, Stage.RUNNING, null, null);
+                    return new Obligation(key, Stage.RUNNING, null);
                 }
                 if (end.passed() && (!pending || late)) {
                     throw e;

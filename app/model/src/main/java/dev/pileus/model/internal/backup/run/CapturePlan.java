@@ -14,6 +14,7 @@ import dev.pileus.model.internal.backup.run.ScopeContents.Attachment;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.Capture;
 import dev.pileus.model.internal.backup.store.Capture.Method;
+import dev.pileus.model.internal.state.ShutdownLimit;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -47,6 +48,7 @@ final class CapturePlan {
     private final Map<String, Disk> disks = new HashMap<>();
     private final Map<String, Phrase> refused = new HashMap<>();
     private final List<Remark> remarks = new ArrayList<>();
+    private final List<ShutdownLimit> shutdowns = new ArrayList<>();
 
     /// Plans all candidates.
     ///
@@ -92,6 +94,10 @@ final class CapturePlan {
     /// Returns, by label, why a candidate is not exported: a bad key, or a pause without snapshots.
     Map<String, Phrase> refused() {
         return refused;
+    }
+
+    List<ShutdownLimit> shutdowns() {
+        return List.copyOf(shutdowns);
     }
 
     /// Returns what keeps an option from taking effect.
@@ -268,6 +274,7 @@ final class CapturePlan {
             remarks.add(Remark.neutral("backup.consistency.protected", label(user)));
             return Action.PAUSE;
         }
+        shutdowns.add(ShutdownLimit.forDiskWork(user));
         return Action.STOP;
     }
 

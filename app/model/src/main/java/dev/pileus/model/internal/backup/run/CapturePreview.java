@@ -4,6 +4,7 @@ import dev.pileus.model.internal.backup.pause.InterruptionTarget;
 import dev.pileus.model.internal.backup.pause.InterruptionTarget.Action;
 import dev.pileus.model.internal.backup.run.CaptureGroup.Disk;
 import dev.pileus.model.internal.backup.store.Capture;
+import dev.pileus.model.internal.state.ShutdownLimit;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -27,6 +28,7 @@ record CapturePreview(CapturePlan plan, BackupRoom room, BackupSettings settings
         var remarks = new ArrayList<>(plan.remarks());
         var interrupting = plan.groups().stream().filter(CaptureGroup::interrupts).toList();
         interrupting.forEach(group -> remarks.add(pause(group)));
+        remarks.addAll(ShutdownLimit.remarks(plan.shutdowns()));
         if (interrupting.isEmpty() && disks().anyMatch(one -> one.candidate().running())) {
             remarks.add(Remark.neutral("backup.plan.running"));
         }

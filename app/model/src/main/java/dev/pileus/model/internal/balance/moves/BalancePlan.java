@@ -12,6 +12,8 @@ import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.readback.ReadBack;
+import dev.pileus.model.internal.state.ShutdownLimit;
+import dev.pileus.model.internal.state.ShutdownLimit.Stopping;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.store.ClusterImage;
@@ -84,7 +86,12 @@ record BalancePlan(List<CheckedMove> moves, List<Remark> obstacles, List<Remark>
     /// @param awaited the earlier moves of replicas that must be ready before this one stops
     record CheckedMove(
             Move move, Step planned, boolean runs, boolean interrupts, List<Move> awaited)
-            implements Task, Expecting {
+            implements Task, Expecting, Stopping {
+        @Override
+        public Optional<ShutdownLimit> shutdown() {
+            return Stopping.of(planned.task());
+        }
+
         @Override
         public List<Postcondition> postconditions() {
             return Expecting.of(planned.task());
@@ -92,7 +99,7 @@ record BalancePlan(List<CheckedMove> moves, List<Remark> obstacles, List<Remark>
 
         @Override
         public void run(ServerApi server) {
-            awaited.forEach(one -> new Relocation(one.instance(), one.to(), 0).awaitReady(server));
+            awaited.forEach(one -> new Relocation(one.instance(), one.to()).awaitReady(server));
             if (!ReadBack.current().confirm().isAsPlanned()) {
                 throw new FailedException(Phrase.of("balance.obstacle.earlier"));
             }

@@ -1,6 +1,7 @@
 package dev.pileus.model.internal.forecast.start;
 
 import dev.pileus.api.Json;
+import dev.pileus.model.internal.state.ShutdownLimit;
 import dev.pileus.model.plan.Caution;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.Plan;
@@ -182,6 +183,9 @@ public record StartRisk(Cause cause, List<InstanceKey> instances, List<String> t
     }
 
     public Remark remark() {
+        if (cause.textKey().equals(ReplicaMove.SHUTDOWN)) {
+            return ShutdownLimit.remark(instances, Integer.parseInt(cause.subject()), true);
+        }
         var headline =
                 switch (cause.stage()) {
                     case COPY ->

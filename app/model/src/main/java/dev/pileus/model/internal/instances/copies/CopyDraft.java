@@ -106,9 +106,7 @@ final class CopyDraft {
 
     /// Adds an operation that reads a snapshot, and so leaves the instance as it is.
     void onSnapshot(Instance found, String subject, DiskOperation operation, String command) {
-        var task =
-                new OfflineTask(
-                        instance, found.createdAt(), OfflineTask.Power.IRRELEVANT, operation);
+        var task = OfflineTask.of(found, OfflineTask.Power.IRRELEVANT, operation);
         steps.add(
                 new Step(
                         subject,
@@ -142,7 +140,7 @@ final class CopyDraft {
                                         + "\n"
                                         + command
                                 : command,
-                        new OfflineTask(instance, found.createdAt(), power, operation)));
+                        OfflineTask.of(found, power, operation)));
         if (runs) {
             start(afterwards);
         }

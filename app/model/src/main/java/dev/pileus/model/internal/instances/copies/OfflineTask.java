@@ -9,24 +9,33 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.internal.expected.ExpectedInstance;
 import dev.pileus.model.internal.exports.ProgressTask;
+import dev.pileus.model.internal.power.InstanceStop;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.LostAnswers;
 import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.state.ShutdownLimit;
+import dev.pileus.model.internal.state.ShutdownLimit.Stopping;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.DoubleConsumer;
 
 /// Checks, shuts the instance down if planned, and runs an operation on its disk. These are one
 /// task, so that a retry checks again. The instance is never stopped by force.
 ///
 /// @param createdAt tells the planned instance from a later one of the same name
-record OfflineTask(InstanceKey instance, Instant createdAt, Power power, DiskOperation operation)
-        implements ProgressTask, Expecting {
+/// @param shutdown present if the plan stops the instance
+record OfflineTask(InstanceKey instance, Instant createdAt, Power power, Optional<ShutdownLimit> shutdown, DiskOperation operation)
+        implements ProgressTask, Expecting, Stopping {
     private static final Duration TIMEOUT = Duration.ofHours(6);
-    private static final int SECONDS_TO_STOP = 120;
+
+    static OfflineTask of(Instance found, Power power, DiskOperation operation) {
+        var shutdown = Optional.of(ShutdownLimit.forDiskWork(found)).filter(_ -> power == Power.WILL_STOP);
+        return new OfflineTask(InstanceKey.of(found), found.createdAt(), power, shutdown, operation);
+    }
 
     /// What the plan has said about the instance's state.
     enum Power {
@@ -39,7 +48,7 @@ record OfflineTask(InstanceKey instance, Instant createdAt, Power power, DiskOpe
     record Start(InstanceKey instance) implements Task, Expecting {
         @Override
         public void run(ServerApi server) {
-            change(server, instance, "start");
+            start(server, instance);
         }
 
         @Override
@@ -58,7 +67,7 @@ record OfflineTask(InstanceKey instance, Instant createdAt, Power power, DiskOpe
         }
         operation.check(server, now);
         if (stops) {
-            stop(server);
+            stop(server, now);
         }
         try {
             if (Task.isStopped()) {
@@ -80,9 +89,9 @@ record OfflineTask(InstanceKey instance, Instant createdAt, Power power, DiskOpe
         return new FailedException(Phrase.of("copies.changed", now.name()));
     }
 
-    private void stop(ServerApi server) {
+    private void stop(ServerApi server, Instance now) {
         try {
-            change(server, instance, "stop");
+            InstanceStop.shutDown(server, ShutdownLimit.forDiskWork(now));
         } catch (ClientException | FailedException failure) {
             throw failed("copies.notStopped", failure);
         }
@@ -91,7 +100,7 @@ record OfflineTask(InstanceKey instance, Instant createdAt, Power power, DiskOpe
     /// Starts the instance even if the user has cancelled, and returns the exception to throw.
     private RuntimeException startAgain(ServerApi server, RuntimeException failure) {
         try {
-            ScopedValue.where(STOPPED, () -> false).run(() -> change(server, instance, "start"));
+            ScopedValue.where(STOPPED, () -> false).run(() -> start(server, instance));
             return failed("copies.startedAgain", failure);
         } catch (ClientException | FailedException stopped) {
             failure.addSuppressed(stopped);
@@ -107,8 +116,8 @@ record OfflineTask(InstanceKey instance, Instant createdAt, Power power, DiskOpe
         return failure;
     }
 
-    private static void change(ServerApi server, InstanceKey instance, String action) {
-        var change = new InstanceStateChange(action, SECONDS_TO_STOP, false, false);
+    private static void start(ServerApi server, InstanceKey instance) {
+        var change = new InstanceStateChange("start", 0, false, false);
         OperationWaiter.finish(
                 server,
                 server.instances().change(instance.project(), instance.name(), change),

@@ -140,7 +140,7 @@ class InterruptionIT {
             var mark = PauseMark.own(web(api), false, Instant.now(), LONG);
             var freeze = new InstanceStateChange("freeze", -1, false, false);
             OperationWaiter.finish(api, api.instances().change("default", "web", freeze), LONG);
-            var left = new Obligation(WEB, Obligation.Stage.ANSWERED, mark, null);
+            var left = new Obligation(WEB, Obligation.Stage.ANSWERED, mark);
             watchdog.tell(new Watchdog.Message(WEB, left, Duration.ZERO));
             await().atMost(LONG).until(() -> web(api).isRunning());
             watchdog.tell(new Watchdog.Message(WEB, null, null));

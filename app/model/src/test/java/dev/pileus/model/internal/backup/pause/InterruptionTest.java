@@ -82,6 +82,18 @@ class InterruptionTest {
     }
 
     @Test
+    void grantsEachInstanceItsShutdownTimeAndMarksAllForTheLongest() {
+        server.set("db", RUNNING)
+                .putObject("expanded_config")
+                .put("boot.host_shutdown_timeout", "900");
+        try (var _ = begin(Action.STOP, "web", "db")) {
+            var mark = PauseMark.of(api.instances().get("default", "web").value()).orElseThrow();
+            assertThat(mark.until()).isAfter(NOW.plus(LONG).plusSeconds(900));
+        }
+        assertThat(server.timeouts()).containsEntry("stop web", 120).containsEntry("stop db", 900);
+    }
+
+    @Test
     void pausesAnEphemeralInstanceInsteadOfStoppingIt() {
         server.set("web", RUNNING).put("ephemeral", true);
         begin(Action.STOP, "web").end();

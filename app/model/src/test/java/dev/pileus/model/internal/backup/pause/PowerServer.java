@@ -38,6 +38,7 @@ final class PowerServer extends Dispatcher implements AutoCloseable {
     private final Map<String, ObjectNode> instances = new LinkedHashMap<>();
     private final Map<String, Integer> faults = new HashMap<>();
     private final List<String> changes = new ArrayList<>();
+    private final Map<String, Integer> timeouts = new HashMap<>();
     private Runnable afterNextRead = () -> {};
 
     ServerClient start() throws IOException, GeneralSecurityException {
@@ -64,6 +65,11 @@ final class PowerServer extends Dispatcher implements AutoCloseable {
     /// Answers a change such as `freeze web` with an error, once. After a 504 it takes effect late.
     synchronized void fail(String change, int status) {
         faults.put(change, status);
+    }
+
+    /// Returns the seconds that each change, such as `stop web`, was granted.
+    synchronized Map<String, Integer> timeouts() {
+        return Map.copyOf(timeouts);
     }
 
     /// Returns the requested changes, such as `mark web` and `freeze web`.
@@ -99,6 +105,7 @@ final class PowerServer extends Dispatcher implements AutoCloseable {
                     default -> StatusCode.RUNNING;
                 };
         changes.add(action + " " + name);
+        timeouts.put(action + " " + name, body.path("timeout").asInt(0));
         var fault = faults.remove(action + " " + name);
         if (fault == null) {
             set(name, status);

@@ -9,6 +9,8 @@ import dev.pileus.api.StoragePool;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.model.internal.backup.run.Consistency.Mode;
 import dev.pileus.model.internal.backup.store.BackupScope;
+import dev.pileus.model.internal.state.ShutdownLimit;
+import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.LxdStandIn;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -65,6 +67,8 @@ class CapturePlanTest {
 
         assertThat(methods(plan)).containsExactly("a paused", "data paused");
         assertThat(targets(plan)).containsExactly("a STOP sync", "b PAUSE ");
+        assertThat(plan.shutdowns())
+                .containsExactly(new ShutdownLimit(new InstanceKey("default", "a"), 120, false));
         assertThat(plan.groups()).singleElement().matches(one -> one.maxPause().toSeconds() == 7);
     }
 

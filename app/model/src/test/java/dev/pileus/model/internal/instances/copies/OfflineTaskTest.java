@@ -11,6 +11,7 @@ import dev.pileus.model.plan.Guest;
 import dev.pileus.model.store.InstanceKey;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -74,7 +75,7 @@ class OfflineTaskTest {
     /// Runs a move that must fail, and returns its requests other than GET.
     private List<String> writes(Instant createdAt, Power power) {
         var move = new PoolMove("fast", new MoveLosses(List.of()));
-        var task = new OfflineTask(new InstanceKey("default", "web"), createdAt, power, move);
+        var task = new OfflineTask(new InstanceKey("default", "web"), createdAt, power, Optional.empty(), move);
         try (var client = server.client()) {
             assertThatThrownBy(() -> task.run(client)).isInstanceOf(StepPlan.FailedException.class);
         }
