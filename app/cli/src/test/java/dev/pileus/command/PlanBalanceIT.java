@@ -3,6 +3,7 @@ package dev.pileus.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.pileus.model.internal.backup.pause.PauseMark;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.RealIncus;
 import java.nio.file.Path;
@@ -60,16 +61,62 @@ class PlanBalanceIT {
 
             assertThat(slow.status()).as(slow.toString()).isZero();
             assertThat(slow.out()).contains("may take up to 120 s");
-            var moved = cluster.client("list", "-c", "nL", "-f", "csv").lines().filter(line -> !line.endsWith(",m1")).findFirst().orElseThrow().replaceFirst(",.*", "");
+            var moved =
+                    cluster.client("list", "-c", "nL", "-f", "csv")
+                            .lines()
+                            .filter(line -> !line.endsWith(",m1"))
+                            .findFirst()
+                            .orElseThrow()
+                            .replaceFirst(",.*", "");
             assertThat(cluster.client("file", "pull", moved + "/ended", "-")).isEqualTo("clean");
+            assertThat(cluster.client("config", "show", moved)).doesNotContain(PauseMark.KEY);
 
             cluster.tidy();
             launchReplicas(cluster, "trap '' PWR", 3);
             var forced = run("apply", savedBalance(cluster.socket("m1")), "--yes");
 
             assertThat(forced.status()).as(forced.toString()).isEqualTo(5);
-            assertThat(forced.toString()).contains("within 3 s, and was stopped by force").doesNotContain("The result is as planned");
-            assertThat(cluster.client("list", "-c", "s", "-f", "csv").lines()).containsOnly("RUNNING");
+            assertThat(forced.toString())
+                    .contains("within 3 s, and was stopped by force")
+                    .doesNotContain("The result is as planned");
+            assertThat(cluster.client("list", "-c", "s", "-f", "csv").lines())
+                    .containsOnly("RUNNING");
+        } finally {
+            cluster.tidy();
+        }
+    }
+
+    @Test
+    void namesTheInstanceThatAKilledRunHasLeftStopped(IncusCluster cluster) throws Exception {
+        cluster.tidy();
+        var socket = directory.resolve("socket");
+        try (var proxy = new GateProxy(socket, cluster.socket("m1"))) {
+            launchReplicas(cluster, "trap 'exit 0' PWR", 120);
+            var file = savedBalance(socket);
+            var start = proxy.hold("\"action\":\"start\"");
+            var process =
+                    SeparateCommand.start(
+                            directory, directory.resolve("log"), List.of("apply", file, "--yes"));
+            try {
+                await().atMost(LIMIT).until(() -> start.isReached() || !process.isAlive());
+            } finally {
+                process.destroyForcibly().waitFor();
+            }
+            start.drop();
+            var stopped = cluster.client("list", "status=stopped", "-c", "n", "-f", "csv");
+            var left = "An interrupted move has left " + stopped + " stopped";
+
+            var again = run("apply", file, "--yes");
+            var check = run("check", "--connect=unix:" + socket);
+
+            assertThat(again.status()).as(again.toString()).isEqualTo(ApplyCommand.OUTDATED);
+            assertThat(again.err()).contains(left);
+            assertThat(check.status()).as(check.toString()).isEqualTo(2);
+            assertThat(check.out()).contains(left);
+
+            cluster.client("start", stopped);
+            cluster.client("stop", "--force", stopped);
+            assertThat(run("check", "--connect=unix:" + socket).out()).doesNotContain(left);
         } finally {
             cluster.tidy();
         }
@@ -81,16 +128,24 @@ class PlanBalanceIT {
         var install = "echo \"$0\" >/next; busybox chmod +x /next; busybox mv /next /sbin/init";
         for (var name : List.of("db-1", "db-2")) {
             cluster.launch(name, "m1");
-            cluster.client("config", "set", name, "user.pileus.apart=db", "limits.memory=64MiB", "boot.host_shutdown_timeout=" + timeout);
+            cluster.client(
+                    "config",
+                    "set",
+                    name,
+                    "user.pileus.apart=db",
+                    "limits.memory=64MiB",
+                    "boot.host_shutdown_timeout=" + timeout);
             cluster.client("exec", name, "--", "sh", "-ec", install, init);
             cluster.client("restart", "--force", name);
-            await().atMost(LIMIT).until(() -> cluster.client("exec", name, "--", "ls", "/").contains("booted"));
+            await().atMost(LIMIT)
+                    .until(() -> cluster.client("exec", name, "--", "ls", "/").contains("booted"));
         }
     }
 
     private String savedBalance(Path socket) {
         var file = directory.resolve("plan-" + ++savedPlans + ".yaml").toString();
-        var planned = run("plan", "balance", "--max-moves=1", "--connect=unix:" + socket, "-o", file);
+        var planned =
+                run("plan", "balance", "--max-moves=1", "--connect=unix:" + socket, "-o", file);
         assertThat(planned.status()).as(planned.toString()).isZero();
         return file;
     }

@@ -31,6 +31,10 @@ public final class AppliedPlans {
         this.time = time;
     }
 
+    Instant now() {
+        return time.instant();
+    }
+
     /// The stored result of running a plan file.
     ///
     /// @param done false if a step has failed

@@ -4,6 +4,7 @@ import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
+import dev.pileus.model.internal.backup.pause.StopMarks;
 import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.planfile.PlanFile.Consequence;
@@ -68,8 +69,21 @@ public final class PlanApplication {
                 Consequences.areOfPlainWrite(file, image, context)
                         ? file.request().plan(image, context)
                         : Requests.reviewed(file.request(), image, context);
+        List<Remark> objections = begun ? List.of() : objections(image, context, messages);
         return new ReopenedPlan(
-                plan, begun ? List.of() : objections(image, context, messages), this);
+                plan,
+                objections.stream().map(objection -> withLeftStopped(objection, image)).toList(),
+                this);
+    }
+
+    /// Adds the instances that an interrupted run has left stopped, as a new plan would leave them.
+    private Remark withLeftStopped(Remark objection, ClusterImage image) {
+        var lines = new ArrayList<>(StopMarks.leftStopped(image.instances(), applied.now()));
+        if (lines.isEmpty()) {
+            return objection;
+        }
+        lines.addFirst(objection.detail());
+        return new Remark(objection.tone(), objection.headline(), new Phrase.Joined("\n", lines));
     }
 
     private List<Remark> objections(

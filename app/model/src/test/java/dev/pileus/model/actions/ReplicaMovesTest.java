@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.api.Instance;
 import dev.pileus.model.actions.PlanResult.Ending;
 import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.internal.backup.pause.PauseMark;
 import dev.pileus.model.internal.state.ApartRules;
 import dev.pileus.model.plan.EvacuationMode;
 import dev.pileus.model.plan.EvacuationPlan;
@@ -99,9 +100,11 @@ class ReplicaMovesTest {
                 .formatted(member, config);
     }
 
+    /// Returns the updates of the instance, except that for the mark of its stop.
     private List<String> updates() {
         return server.requests().stream()
                 .filter(one -> one.startsWith("PUT " + DB1 + " "))
+                .filter(request -> !request.contains(PauseMark.KEY))
                 .toList();
     }
 

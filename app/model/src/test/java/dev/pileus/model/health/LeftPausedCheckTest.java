@@ -3,6 +3,8 @@ package dev.pileus.model.health;
 import static dev.pileus.model.health.HealthScene.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.api.Json;
+import dev.pileus.api.Operation;
 import dev.pileus.api.StatusCode;
 import dev.pileus.model.instances.PowerChange.Power;
 import dev.pileus.model.internal.backup.pause.PauseMark;
@@ -11,7 +13,10 @@ import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.store.UnreadPart.Part;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LeftPausedCheckTest {
     private static final String CODE = "LEFT_PAUSED";
@@ -49,6 +54,36 @@ class LeftPausedCheckTest {
                 mark("restarted", true, PAST).replace("1970", "1969"));
         marked("damaged", StatusCode.FROZEN, "{}");
         assertThat(cluster.outcome(CODE)).isEqualTo("passed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MOVE, other, true", "MOVE, web, false", "TRANSFER, other, false"})
+    void anInterruptedMoveIsAnErrorAndOffersOnlyAHarmlessStart(
+            String work, String busy, boolean offered) {
+        var web =
+                marked(
+                        "web",
+                        StatusCode.STOPPED,
+                        mark("web", true, PAST)
+                                .replace("\"pid", "\"work\":\"" + work + "\",\"pid"));
+        var operation =
+                Map.of(
+                        "id",
+                        "op",
+                        "status_code",
+                        StatusCode.RUNNING,
+                        "resources",
+                        Map.of("instances", List.of("/1.0/instances/" + busy)));
+        cluster.scene.operation(Json.mapper().convertValue(operation, Operation.class));
+        var start =
+                new Remedy.Step.Propose(
+                        InstanceRequest.ChangePower.of(
+                                Power.START, List.of(web.instance()), false));
+
+        assertThat(cluster.outcome(CODE)).isEqualTo("error web");
+        assertThat(cluster.assessment(NOW).findings())
+                .filteredOn(finding -> finding.remedy().step().equals(start))
+                .hasSize(offered ? 1 : 0);
     }
 
     private Guest marked(String name, int status, String mark) {

@@ -8,6 +8,8 @@ import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.api.InstanceSource;
 import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.internal.backup.pause.PauseMark;
 import dev.pileus.model.internal.images.LocalImages;
 import dev.pileus.model.internal.instances.copies.CopyRequest;
 import dev.pileus.model.internal.instances.copies.ImagePublication;
@@ -99,6 +101,7 @@ class CopyRequestIT {
             rebuild(cluster, console);
             moveToPool(cluster, console);
             moveToProject(cluster, console);
+            marksOutliveMoves(console);
             typeCommands(cluster, console);
         }
     }
@@ -213,6 +216,27 @@ class CopyRequestIT {
         var moved = new InstanceKey("shop", "web");
         assertMoved(cluster, console, moved);
         assertThat(get(console, moved).setting("user.shop")).isEqualTo("1");
+    }
+
+    /// Looks between a move and the start, where a killed console would leave the instance.
+    private static void marksOutliveMoves(LiveRequests console) {
+        var far = new InstanceKey("default", "far");
+        assertMarkedUntilStart(
+                console, new CopyRequest.ToPool(far, new PoolMove("fast", NOTHING)), far);
+        assertMarkedUntilStart(
+                console,
+                new CopyRequest.ToProject(far, new ProjectMove("shop", NOTHING)),
+                new InstanceKey("shop", "far"));
+    }
+
+    private static void assertMarkedUntilStart(
+            LiveRequests console, CopyRequest request, InstanceKey afterwards) {
+        var steps = ((StepPlan) plan(console, request)).steps();
+        steps.getFirst().task().run(console.client);
+        var moved = get(console, afterwards);
+        assertThat(PauseMark.of(moved).filter(mark -> mark.holds(moved))).isPresent();
+        steps.getLast().task().run(console.client);
+        assertThat(get(console, afterwards).config()).doesNotContainKey(PauseMark.KEY);
     }
 
     private static void attachVolume(RealCluster cluster) {

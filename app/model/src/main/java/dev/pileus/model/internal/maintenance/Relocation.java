@@ -7,6 +7,8 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.internal.backup.pause.PauseMark.Work;
+import dev.pileus.model.internal.backup.pause.StopMarks;
 import dev.pileus.model.internal.power.InstanceStop;
 import dev.pileus.model.internal.readback.LostAnswers;
 import dev.pileus.model.internal.readiness.ReadinessCheck;
@@ -33,9 +35,11 @@ public record Relocation(InstanceKey instance, String target) {
             // It has become so since the plan, and the stop would delete it.
             throw new FailedException(Phrase.of("members.move.ephemeral", instance.title()));
         }
+        StopMarks.set(server, found, Work.MOVE);
         try {
             InstanceStop.shutDown(server, ShutdownLimit.beforeForce(found));
         } catch (ClientException | FailedException failure) {
+            StopMarks.end(server, instance);
             // Passes no cause on, since the move is not in doubt: it was never requested.
             throw LostAnswers.mayHaveTakenEffect(failure)
                     ? new FailedException(advice("members.move.mayBeStopped", failure))
@@ -85,7 +89,11 @@ public record Relocation(InstanceKey instance, String target) {
 
     /// Starts the instance even if the user has cancelled, since it would otherwise stay stopped.
     private void start(ServerApi server) {
-        ScopedValue.where(Task.STOPPED, () -> false).run(() -> requestStart(server));
+        try {
+            ScopedValue.where(Task.STOPPED, () -> false).run(() -> requestStart(server));
+        } finally {
+            StopMarks.end(server, instance);
+        }
     }
 
     private FailedException failed(String key, RuntimeException cause) {

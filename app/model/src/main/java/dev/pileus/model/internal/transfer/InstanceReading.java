@@ -4,6 +4,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.api.StatusCode;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.internal.backup.pause.PauseMark;
 import dev.pileus.model.internal.calls.Reads;
 import dev.pileus.model.internal.instances.copies.DeviceFilters;
 import dev.pileus.model.internal.instances.copies.MoveLosses;
@@ -101,6 +102,7 @@ record InstanceReading(Instance instance, List<InstanceSnapshot> snapshots, List
     private List<Object> settings(Set<String> ignored) {
         var config = new HashMap<>(instance.expandedConfig());
         config.keySet().removeAll(ignored);
+        config.remove(PauseMark.KEY);
         config.keySet().removeIf(key -> key.startsWith("volatile.") && !DISK_KEYS.contains(key));
         return List.of(
                 instance.createdAt(),

@@ -1,6 +1,5 @@
 package dev.pileus.model.internal.transfer;
 
-import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.ErrorTexts;
@@ -9,10 +8,8 @@ import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.internal.exports.ProgressTask;
-import dev.pileus.model.internal.power.InstanceStop;
 import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.readback.ResultReport;
-import dev.pileus.model.internal.state.ShutdownLimit;
 import dev.pileus.model.internal.transfer.TransferOptions.Mode;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
@@ -34,8 +31,6 @@ import java.util.stream.Stream;
 final class TransferRun {
     private static final ScopedValue<TransferRun> CURRENT = ScopedValue.newInstance();
     private static final Duration TIMEOUT = Duration.ofHours(6);
-    private static final InstanceStateChange POWER_ON =
-            new InstanceStateChange("start", 0, false, false);
 
     private final TransferSurvey survey;
     private final ServerApi source;
@@ -43,6 +38,7 @@ final class TransferRun {
     private final SendProgress progress;
     private final InstanceKey copy;
     private final TransferData data;
+    private final TransferPower power;
     private final Set<Stage> begun = EnumSet.noneOf(Stage.class);
     private final Set<Stage> completed = EnumSet.noneOf(Stage.class);
 
@@ -83,6 +79,7 @@ final class TransferRun {
         this.progress = progress;
         this.copy = survey.options().copy();
         this.data = new TransferData(survey, source, target);
+        this.power = new TransferPower(source, survey.key(), target, copy);
         this.sent = survey.original();
     }
 
@@ -113,7 +110,10 @@ final class TransferRun {
 
     private void run(Stage stage, DoubleConsumer share) {
         switch (stage) {
-            case STOP -> requireAsPlanned(true);
+            case STOP -> {
+requireAsPlanned(true);
+power.markOriginal(sent.instance());
+}
             case SEND -> requireAsPlanned(survey.instance().isRunning() && !survey.moves());
             case VERIFY -> {}
             case START -> requireOriginalUntouched();
@@ -121,12 +121,12 @@ final class TransferRun {
         }
         begun.add(stage);
         switch (stage) {
-            case STOP -> InstanceStop.shutDown(source, ShutdownLimit.forDiskWork(sent.instance()));
+            case STOP -> power.stopOriginal(sent.instance());
             case SEND -> send(share);
             case VERIFY -> verify();
             case START -> {
                 releaseCopy();
-                change(target, copy, POWER_ON);
+                power.startCopy();
             }
             case DELETE -> delete();
         }
@@ -288,37 +288,23 @@ final class TransferRun {
                     Remark.caution(
                             "transfer.left.takenOver", survey.originalTitle(), survey.copyTitle()));
         }
-        if (custody == Custody.PASSING && !stopCopy()) {
+        if (custody == Custody.PASSING && !power.stopCopy()) {
+power.removeMark();
             return List.of(
                     Remark.danger(
                             "transfer.left.mayRun", survey.originalTitle(), survey.copyTitle()));
         }
-        var left =
-                new ArrayList<>(
-                        custody == Custody.NEITHER
-                                ? List.of(
-                                        Remark.danger(
-                                                "transfer.left.held",
-                                                survey.originalTitle(),
-                                                survey.copyTitle()))
-                                : List.of(restoreOriginal(), leftOnTarget()));
+        var left = new ArrayList<Remark>();
+        if (custody == Custody.NEITHER) {
+            power.removeMark();
+            left.add(Remark.danger("transfer.left.held", survey.originalTitle(), survey.copyTitle()));
+        } else {
+            left.add(restoreOriginal());
+            power.endMark();
+            left.add(leftOnTarget());
+        }
         left.addAll(data.leftOnTarget());
         return left;
-    }
-
-    /// Returns whether the copy is known to be stopped and held; both have the same addresses.
-    private boolean stopCopy() {
-        try {
-            var now = InstanceReading.find(target, copy);
-            if (now.isPresent() && !now.get().isStopped()) {
-                // A guest that is still booting ignores the request to shut down.
-                InstanceStop.force(target, copy);
-            }
-            now.ifPresent(_ -> AutostartHold.apply(target, copy, AutostartHold::held));
-            return true;
-        } catch (ClientException | FailedException unknown) {
-            return false;
-        }
     }
 
     private Remark restoreOriginal() {
@@ -331,7 +317,7 @@ final class TransferRun {
             }
             if (begun.contains(Stage.STOP)
                     && !InstanceReading.read(source, survey.key()).instance().isUp()) {
-                change(source, survey.key(), POWER_ON);
+                power.startOriginal();
                 return Remark.neutral("transfer.left.restarted", title);
             }
             return begun.contains(Stage.STOP) && !completed.contains(Stage.STOP)
@@ -362,12 +348,5 @@ final class TransferRun {
         } catch (ClientException unknown) {
             return Remark.caution("transfer.left.unknown", title);
         }
-    }
-
-    private static void change(ServerApi server, InstanceKey instance, InstanceStateChange change) {
-        OperationWaiter.finish(
-                server,
-                server.instances().change(instance.project(), instance.name(), change),
-                TIMEOUT);
     }
 }

@@ -14,6 +14,7 @@ import dev.pileus.model.actions.Script;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.internal.backup.pause.PauseMark;
 import dev.pileus.model.internal.backup.restore.ArchiveImport;
 import dev.pileus.model.internal.backup.restore.ImportTarget;
 import dev.pileus.model.internal.exports.ArchiveSource;
@@ -138,6 +139,16 @@ class TransferRunTest {
         assertKept("was written to", "rootfs/a (content)", "has taken over");
         assertThat(source.requests()).noneMatch(one -> one.contains("\"start\""));
         assertThat(target.requests()).noneMatch(one -> one.contains("\"stop\""));
+    }
+
+    @Test
+    void marksTheOriginalBeforeItsStopAndTheCopyBeforeItsStart() {
+        source.refuses("DELETE " + PATH, 500, "busy");
+        move();
+        for (var server : List.of(source, target)) {
+            assertThat(server.requests().stream().takeWhile(request -> !request.startsWith("PUT " + PATH + "/state")))
+                    .anyMatch(request -> request.contains(PauseMark.KEY));
+        }
     }
 
     @Test

@@ -40,7 +40,7 @@ public final class Interruptions implements AutoCloseable {
         this.starter = starter;
     }
 
-    /// Resumes the instances that dead runs have left paused or stopped, and removes void marks.
+    /// Resumes the instances that dead backups have left paused or stopped, and removes void marks.
     /// Reports failures in the [#remarks].
     ///
     /// @return whether an instance may have changed
@@ -59,9 +59,12 @@ public final class Interruptions implements AutoCloseable {
     private boolean hasLeftoverMark(Instance instance) {
         return instance.config().containsKey(PauseMark.KEY)
                 && Obligation.isSettled(instance)
-                && PauseMark.of(instance)
-                        .map(mark -> mark.isAbandoned(time.instant()))
-                        .orElse(true);
+                && PauseMark.of(instance).map(mark -> isRecoverable(mark, instance)).orElse(true);
+    }
+
+    /// Leaves an instance that other work has stopped to the user; see [StopMarks].
+    private boolean isRecoverable(PauseMark mark, Instance instance) {
+        return mark.isAbandoned(time.instant()) && (mark.isOfBackup() || !mark.holds(instance));
     }
 
     private void recover(Instance instance) {

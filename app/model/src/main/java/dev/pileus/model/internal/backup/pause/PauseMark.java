@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
 /// The note in an instance's configuration that a run pauses or stops it. It names the instance and
@@ -27,6 +28,8 @@ import tools.jackson.core.JacksonException;
 /// @param lastStart the instance's `last_used_at`
 /// @param owner `user@host` of the run
 /// @param until when the run will have given the instance back at the latest
+/// @param work null for a backup
+/// @param nextProject the project into which the instance is being moved; null if it stays
 public record PauseMark(
         InstanceKey instance,
         boolean stop,
@@ -34,13 +37,37 @@ public record PauseMark(
         String owner,
         long pid,
         Instant since,
-        Instant until) {
+        Instant until,
+        @Nullable Work work,
+        @Nullable String nextProject) {
     public static final String KEY = "user.pileus.pause.v1";
 
     private static final int CHANGED_MEANWHILE = 412;
 
+    /// The work, other than a backup, for which an instance is stopped.
+    public enum Work {
+        /// A move within the cluster.
+        MOVE,
+        /// A rebuild, or the publication of an image.
+        DISK,
+        /// A move to another cluster.
+        TRANSFER
+    }
+
     public PauseMark {
         Stream.of(instance, lastStart, owner, since, until).forEach(Objects::requireNonNull);
+    }
+
+    /// Creates the mark of a backup.
+    public PauseMark(
+            InstanceKey instance,
+            boolean stop,
+            Instant lastStart,
+            String owner,
+            long pid,
+            Instant since,
+            Instant until) {
+        this(instance, stop, lastStart, owner, pid, since, until, null, null);
     }
 
     /// Creates a mark of this process.
@@ -55,12 +82,39 @@ public record PauseMark(
                 now.plus(longest));
     }
 
+    PauseMark forWork(Work other, @Nullable String project) {
+        return new PauseMark(instance, stop, lastStart, owner, pid, since, until, other, project);
+    }
+
+    /// Returns this mark with a deadline that has passed.
+    PauseMark expired() {
+        return new PauseMark(
+                instance, stop, lastStart, owner, pid, since, since, work, nextProject);
+    }
+
+    public boolean isOfBackup() {
+        return work == null;
+    }
+
+    /// Returns whether this process has set the mark, and not for a backup.
+    boolean isOfOwnWork() {
+        return !isOfBackup()
+                && owner.equals(OwnIdentity.userAtHost())
+                && pid == ProcessHandle.current().pid();
+    }
+
+    private boolean names(Instance found) {
+        return found.name().equals(instance.name())
+                && (found.project().equals(instance.project())
+                        || found.project().equals(nextProject));
+    }
+
     /// Reads an instance's mark; empty if it has none, an unreadable one or another instance's.
     public static Optional<PauseMark> of(Instance instance) {
         try {
             return Optional.ofNullable(instance.config().get(KEY))
                     .map(text -> Json.mapper().readValue(text, PauseMark.class))
-                    .filter(mark -> mark.instance.equals(InstanceKey.of(instance)));
+                    .filter(mark -> mark.names(instance));
         } catch (JacksonException unreadable) {
             return Optional.empty();
         }
@@ -68,7 +122,18 @@ public record PauseMark(
 
     /// Returns whether the instance is still paused or stopped as this mark says.
     public boolean holds(Instance now) {
-        return matchesStatus(now) && now.lastUsedAt().equals(lastStart);
+        return matchesStatus(now) && !wasStartedSince(now);
+    }
+
+    /// Allows for a move that recreates the instance, which then has no last start.
+    private boolean wasStartedSince(Instance now) {
+        return !now.lastUsedAt().equals(lastStart)
+                && (isOfBackup() || now.lastUsedAt().isAfter(Instant.EPOCH));
+    }
+
+    /// Returns whether the run may still be working on the instance.
+    boolean isActive(Instance found, Instant now) {
+        return !isAbandoned(now) && (isOfBackup() || !wasStartedSince(found));
     }
 
     boolean matchesStatus(Instance now) {
@@ -90,11 +155,15 @@ public record PauseMark(
                 instance,
                 found -> {
                     if (!found.isRunning()
-                            || of(found).filter(one -> !one.isAbandoned(now)).isPresent()) {
+                            || of(found).filter(mark -> mark.isActive(found, now)).isPresent()) {
                         throw new FailedException(Phrase.of("pause.busy", instance.title()));
                     }
-                    return Optional.of(Json.mapper().writeValueAsString(this));
+                    return Optional.of(text());
                 });
+    }
+
+    String text() {
+        return Json.mapper().writeValueAsString(this);
     }
 
     /// Removes the key from an instance, unless its mark differs from the expected one by now.
@@ -107,8 +176,8 @@ public record PauseMark(
                                 .filter(_ -> !of(found).equals(expected)));
     }
 
-    private static void edit(
-            ServerApi api, InstanceKey key, Function<Instance, Optional<String>> value) {
+    /// Sets the key to what `value` returns for the current instance, or removes it.
+    static void edit(ServerApi api, InstanceKey key, Function<Instance, Optional<String>> value) {
         Runnable attempt =
                 () -> {
                     var read = api.instances().get(key.project(), key.name());

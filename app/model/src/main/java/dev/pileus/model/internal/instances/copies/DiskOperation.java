@@ -3,6 +3,8 @@ package dev.pileus.model.internal.instances.copies;
 import dev.pileus.api.Instance;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.internal.backup.pause.PauseMark.Work;
+import dev.pileus.model.internal.backup.pause.StopMarks;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.store.InstanceKey;
 import java.util.List;
@@ -13,6 +15,11 @@ interface DiskOperation {
     ///
     /// @throws StepPlan.FailedException if the operation would fail, or do more than was shown
     void check(ServerApi server, Instance now);
+
+    /// Marks the instance before it is stopped for this operation.
+    default void mark(ServerApi server, Instance now) {
+        StopMarks.set(server, now, Work.DISK);
+    }
 
     Accepted begin(ServerApi server, InstanceKey instance);
 

@@ -7,6 +7,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.internal.backup.pause.StopMarks;
 import dev.pileus.model.internal.expected.ExpectedInstance;
 import dev.pileus.model.internal.exports.ProgressTask;
 import dev.pileus.model.internal.power.InstanceStop;
@@ -28,13 +29,20 @@ import java.util.function.DoubleConsumer;
 ///
 /// @param createdAt tells the planned instance from a later one of the same name
 /// @param shutdown present if the plan stops the instance
-record OfflineTask(InstanceKey instance, Instant createdAt, Power power, Optional<ShutdownLimit> shutdown, DiskOperation operation)
+record OfflineTask(
+        InstanceKey instance,
+        Instant createdAt,
+        Power power,
+        Optional<ShutdownLimit> shutdown,
+        DiskOperation operation)
         implements ProgressTask, Expecting, Stopping {
     private static final Duration TIMEOUT = Duration.ofHours(6);
 
     static OfflineTask of(Instance found, Power power, DiskOperation operation) {
-        var shutdown = Optional.of(ShutdownLimit.forDiskWork(found)).filter(_ -> power == Power.WILL_STOP);
-        return new OfflineTask(InstanceKey.of(found), found.createdAt(), power, shutdown, operation);
+        var shutdown =
+                Optional.of(ShutdownLimit.forDiskWork(found)).filter(_ -> power == Power.WILL_STOP);
+        return new OfflineTask(
+                InstanceKey.of(found), found.createdAt(), power, shutdown, operation);
     }
 
     /// What the plan has said about the instance's state.
@@ -90,9 +98,11 @@ record OfflineTask(InstanceKey instance, Instant createdAt, Power power, Optiona
     }
 
     private void stop(ServerApi server, Instance now) {
+        operation.mark(server, now);
         try {
             InstanceStop.shutDown(server, ShutdownLimit.forDiskWork(now));
         } catch (ClientException | FailedException failure) {
+            StopMarks.end(server, instance);
             throw failed("copies.notStopped", failure);
         }
     }
@@ -118,10 +128,14 @@ record OfflineTask(InstanceKey instance, Instant createdAt, Power power, Optiona
 
     private static void start(ServerApi server, InstanceKey instance) {
         var change = new InstanceStateChange("start", 0, false, false);
-        OperationWaiter.finish(
-                server,
-                server.instances().change(instance.project(), instance.name(), change),
-                TIMEOUT);
+        try {
+            OperationWaiter.finish(
+                    server,
+                    server.instances().change(instance.project(), instance.name(), change),
+                    TIMEOUT);
+        } finally {
+            StopMarks.end(server, instance);
+        }
     }
 
     @Override

@@ -4,6 +4,8 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.StoragePool;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.internal.backup.pause.PauseMark.Work;
+import dev.pileus.model.internal.backup.pause.StopMarks;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.state.Availability;
 import dev.pileus.model.internal.state.MeasuredUsage;
@@ -107,6 +109,11 @@ public record PoolMove(String pool, MoveLosses losses) implements DiskOperation 
         return List.of(
                 StoredObjects.instance(instance, one -> Map.of("pool", rootPool(one)))
                         .has(Map.of("pool", pool)));
+    }
+
+    @Override
+    public void mark(ServerApi server, Instance now) {
+        StopMarks.set(server, now, Work.MOVE);
     }
 
     @Override

@@ -5,6 +5,8 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.Project;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.internal.backup.pause.PauseMark.Work;
+import dev.pileus.model.internal.backup.pause.StopMarks;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.store.ClusterImage;
@@ -157,6 +159,11 @@ public record ProjectMove(String project, MoveLosses losses) implements DiskOper
         return List.of(
                 StoredObjects.instance(new InstanceKey(project, instance.name())).exists(),
                 StoredObjects.instance(instance).isGone());
+    }
+
+    @Override
+    public void mark(ServerApi server, Instance now) {
+        StopMarks.set(server, now, Work.MOVE, project);
     }
 
     @Override

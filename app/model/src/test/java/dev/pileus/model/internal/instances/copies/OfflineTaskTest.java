@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.pileus.api.Json;
 import dev.pileus.model.actions.Script;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.internal.backup.pause.PauseMark;
 import dev.pileus.model.internal.instances.copies.OfflineTask.Power;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.store.InstanceKey;
@@ -67,18 +68,39 @@ class OfflineTaskTest {
     }
 
     @Test
+    void marksTheInstanceBeforeItsStop() {
+        server.refuses(STATE, 500, "Instance is busy");
+        writes(Instant.EPOCH, Power.WILL_STOP);
+        assertThat(server.requests())
+                .filteredOn(request -> request.startsWith("PUT"))
+                .first()
+                .asString()
+                .contains(PauseMark.KEY);
+    }
+
+    @Test
     void sparesAnInstanceThatWasStartedOrReplacedAfterThePlan() {
         assertThat(writes(Instant.EPOCH, Power.IS_STOPPED)).isEmpty();
         assertThat(writes(Instant.ofEpochSecond(1), Power.WILL_STOP)).isEmpty();
+        assertThat(server.requests()).allMatch(request -> request.startsWith("GET"));
     }
 
-    /// Runs a move that must fail, and returns its requests other than GET.
+    /// Runs a move that must fail, and returns its requests other than GET and the mark.
     private List<String> writes(Instant createdAt, Power power) {
         var move = new PoolMove("fast", new MoveLosses(List.of()));
-        var task = new OfflineTask(new InstanceKey("default", "web"), createdAt, power, Optional.empty(), move);
+        var task =
+                new OfflineTask(
+                        new InstanceKey("default", "web"),
+                        createdAt,
+                        power,
+                        Optional.empty(),
+                        move);
         try (var client = server.client()) {
             assertThatThrownBy(() -> task.run(client)).isInstanceOf(StepPlan.FailedException.class);
         }
-        return server.requests().stream().filter(one -> !one.startsWith("GET")).toList();
+        return server.requests().stream()
+                .filter(one -> !one.startsWith("GET"))
+                .filter(request -> !request.contains(PauseMark.KEY))
+                .toList();
     }
 }

@@ -1,0 +1,75 @@
+package dev.pileus.model.internal.transfer;
+
+import dev.pileus.api.Instance;
+import dev.pileus.api.InstanceState.InstanceStateChange;
+import dev.pileus.client.ClientException;
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.OperationWaiter;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.internal.backup.pause.PauseMark.Work;
+import dev.pileus.model.internal.backup.pause.StopMarks;
+import dev.pileus.model.internal.power.InstanceStop;
+import dev.pileus.model.internal.state.ShutdownLimit;
+import dev.pileus.model.store.InstanceKey;
+import java.time.Duration;
+
+/// Stops and starts the two instances of a move. While neither runs, the one that should be started
+/// after a crash has the mark of the stop. Methods block.
+record TransferPower(ServerApi source, InstanceKey original, ServerApi target, InstanceKey copy) {
+    private static final Duration START_TIMEOUT = Duration.ofHours(6);
+
+    void markOriginal(Instance now) {
+        StopMarks.set(source, now, Work.TRANSFER);
+    }
+
+    void stopOriginal(Instance now) {
+        InstanceStop.shutDown(source, ShutdownLimit.forDiskWork(now));
+    }
+
+    void startOriginal() {
+        start(source, original);
+    }
+
+    /// Passes the mark to the verified copy, and starts that.
+    void startCopy() {
+        StopMarks.set(
+                target, target.instances().get(copy.project(), copy.name()).value(), Work.TRANSFER);
+        StopMarks.remove(source, original);
+        try {
+            start(target, copy);
+        } finally {
+            StopMarks.remove(target, copy);
+        }
+    }
+
+    /// Ends the original's mark after an attempt to put it back into service.
+    void endMark() {
+        StopMarks.end(source, original);
+    }
+
+    /// Removes the original's mark when the user has to choose which instance runs.
+    void removeMark() {
+        StopMarks.remove(source, original);
+    }
+
+    /// Returns whether the copy is known to be stopped and held; both have the same addresses.
+    boolean stopCopy() {
+        try {
+            var now = InstanceReading.find(target, copy);
+            if (now.isPresent() && !now.get().isStopped()) {
+                // A guest that is still booting ignores the request to shut down.
+                InstanceStop.force(target, copy);
+            }
+            now.ifPresent(_ -> AutostartHold.apply(target, copy, AutostartHold::held));
+            return true;
+        } catch (ClientException | FailedException unknown) {
+            return false;
+        }
+    }
+
+    private static void start(ServerApi server, InstanceKey key) {
+        var start = new InstanceStateChange("start", 0, false, false);
+        OperationWaiter.finish(
+                server, server.instances().change(key.project(), key.name(), start), START_TIMEOUT);
+    }
+}
