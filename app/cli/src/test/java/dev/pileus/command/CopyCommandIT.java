@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.model.connections.ConnectionBook;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark.Purpose;
+import dev.pileus.model.internal.backup.pause.PauseMark;
 import dev.pileus.model.internal.transfer.TransferOptions.Kind;
 import dev.pileus.model.internal.transfer.TransferOptions.Mode;
 import dev.pileus.testkit.ClusterOptions;
@@ -23,6 +24,7 @@ import dev.pileus.testkit.SshBastion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -57,7 +59,8 @@ class CopyCommandIT {
                 checkRefresh(a, b);
                 assertThat(instance(b, "spare").location()).isEqualTo("m2");
                 a.client("config", "device", "remove", "web", "data");
-                checkFailedMoves(a, b);
+                checkWayBack(a, b);
+checkFailedMoves(a, b);
                 checkMove(a, b);
 
                 a.launch("web", "m1");
@@ -154,8 +157,9 @@ class CopyCommandIT {
                 try (var a = PileusCluster.start(ONE)) {
                     prepare(a, b);
                     checkRefresh(a, b);
-                    checkMove(a, b);
-                }
+checkWayBack(a, b);
+checkMove(a, b);
+}
                 b.client("delete", "--force", "web", "spare");
                 try (var a = IncusCluster.start(ONE)) {
                     checkArchive(a, b);
@@ -173,8 +177,9 @@ class CopyCommandIT {
                 try (var b = LxdCluster.start(ONE)) {
                     prepare(a, b);
                     checkRefresh(a, b);
-                    checkMove(a, b);
-                }
+checkWayBack(a, b);
+checkMove(a, b);
+}
                 try (var b = IncusCluster.start(ONE)) {
                     checkArchive(a, b);
                 }
@@ -235,6 +240,42 @@ class CopyCommandIT {
         copy(0, "--name=spare", "--refresh", "--acknowledge", "--mode=relay");
         assertThat(copy(0, "--name=spare", "--refresh", "--dry-run"))
                 .doesNotContain("has run since");
+    }
+
+    /// Fails over to `b` twice, and returns by a refresh and by a move.
+    private void checkWayBack(RealCluster a, RealCluster b) throws IOException {
+        copy(0, "--refresh");
+        assertThat(back(4, "--refresh", "--acknowledge")).contains("must be stopped");
+        a.client("stop", "--force", "web");
+        snapshot(a, "web", "late");
+        b.client("start", "web");
+        write(b, "written on the standby");
+        b.client("stop", "--force", "web");
+
+        assertThat(back(4, "--refresh")).contains("will be lost", "deleted: late", "--acknowledge");
+        back(0, "--refresh", "--acknowledge");
+        assertThat(content(a, "web")).isEqualTo("written on the standby");
+        assertThat(instance(a, "web").config()).containsValue(mac);
+        a.client("start", "web");
+        a.client("stop", "--force", "web");
+        assertThat(back(4, "--refresh")).contains("has run since");
+        copy(0, "--refresh", "--acknowledge");
+
+        b.client("start", "web");
+        write(b, "moved back");
+        awaitBoot(b);
+        mac = instance(b, "web").volatileKey("volatile.eth0.hwaddr");
+        assertThat(back(0, "--move", "--acknowledge")).contains("will now replace it");
+        assertThat(a.client("list", "-c", "ns", "-f", "csv")).isEqualTo("web,RUNNING");
+        assertThat(content(a, "web")).isEqualTo("moved back");
+        assertThat(instance(a, "web").config()).doesNotContainKeys(PauseMark.KEY, "boot.autostart");
+        assertThat(b.client("list", "-c", "n", "-f", "csv")).doesNotContain("web");
+    }
+
+    private String back(int status, String... options) {
+        var words = new ArrayList<>(List.of("copy", "web", "--connect=b", "--to=a", "--yes", "--temp-dir=" + archives));
+        words.addAll(List.of(options));
+        return new SavedClusters(home, archives).run(status, words.toArray(String[]::new));
     }
 
     private void checkFailedMoves(RealCluster a, RealCluster b) throws Exception {

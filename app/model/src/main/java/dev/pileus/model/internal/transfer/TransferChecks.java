@@ -49,6 +49,7 @@ final class TransferChecks {
             checkCopy();
         }
         survey.earlier().ifPresent(this::checkRefresh);
+survey.replaced().ifPresent(this::checkReplacement);
         checkDisks();
         requireRead(survey.source().name(), source, Part.PROFILES);
         requireRead(survey.source().name(), source, Part.NETWORKS);
@@ -172,7 +173,8 @@ final class TransferChecks {
     private void checkRefresh(InstanceReading earlier) {
         var title = survey.copyTitle();
         var copy = earlier.instance();
-        if (!CopyMarker.isCopyOf(instance, copy)) {
+        boolean isCopy = CopyMarker.isCopyOf(instance, copy);
+if (!isCopy && !survey.goesBack()) {
             obstacles.add(Remark.danger("transfer.refresh.foreign", title, survey.originalTitle()));
             return;
         }
@@ -192,6 +194,10 @@ final class TransferChecks {
                 "transfer.refresh.limits",
                 lowLevel);
         cautions.add(Remark.caution("transfer.refresh.overwrites", title));
+        if (!isCopy) {
+            askForOriginal(earlier);
+            return;
+        }
         warnOfAny(earlier.snapshotsMissingIn(survey.original()), "transfer.refresh.snapshots");
         if (CopyMarker.wasStarted(instance, copy)) {
             cautions.addFirst(Remark.danger("transfer.refresh.started", title));
@@ -199,16 +205,49 @@ final class TransferChecks {
         }
     }
 
+    private void checkReplacement(ReplacedInstance replaced) {
+        var title = survey.copyTitle();
+        var there = replaced.planned();
+        refuseIf(!there.isStopped(), "transfer.back.running", title);
+        refuseIf(target.image().instance(replaced.aside()).isPresent(), "transfer.back.taken", replaced.asideTitle(), title);
+        if (!survey.deletes()) {
+            cautions.add(Remark.caution("transfer.back.kept", title, replaced.asideTitle()));
+            return;
+        }
+        refuseIf(Flags.isOn(there.instance().setting("security.protection.delete")), "transfer.move.protected", title, "security.protection.delete");
+        askForOriginal(there);
+        if (!there.backups().isEmpty()) {
+            cautions.add(Remark.caution("transfer.back.backups", title, String.join(", ", there.backups())));
+        }
+    }
+
+    /// Always asks before an instance gives way to its own copy: no record tells what it has
+    /// written since it was copied.
+    private void askForOriginal(InstanceReading there) {
+        var title = survey.copyTitle();
+        var dependent = DeviceFilters.names(there.instance().expandedDevices(), DeviceFilters::isDependent);
+        refuseIf(!dependent.isEmpty(), "copies.dependent", String.join(", ", dependent));
+        cautions.addFirst(Remark.danger("transfer.back.loses", title, survey.originalTitle()));
+        losses.add(Phrase.of("transfer.back.consent", title));
+        askForSnapshots(there.snapshotsMissingIn(survey.original()));
+    }
+
+    private void askForSnapshots(List<String> names) {
+        if (!names.isEmpty()) {
+            losses.add(Phrase.of("transfer.snapshots.consent", survey.copyTitle(), String.join(", ", names)));
+        }
+    }
+
     /// Checks the arrival as that of a new instance, on a target without the earlier copy.
     private void checkTarget() {
         boolean isNew = survey.earlier().isEmpty();
+boolean needsFreeName = isNew && survey.replaced().isEmpty();
         var image =
                 target.image()
                         .withInstances(
                                 target.image().instances().stream()
                                         .filter(one ->
-                                                isNew
-                                                        || !InstanceKey.of(one)
+                                                needsFreeName || !InstanceKey.of(one)
                                                                 .equals(survey.options().copy()))
                                         .toList());
         Stream.of(

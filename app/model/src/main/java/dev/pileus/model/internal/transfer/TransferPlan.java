@@ -57,7 +57,7 @@ public record TransferPlan(
     @Override
     public List<String> identities() {
         var overwritten =
-                survey.earlier().stream()
+                survey.occupant().stream()
                         .map(InstanceReading::instance)
                         .map(one ->
                                 survey.copyTitle()
@@ -114,6 +114,8 @@ public record TransferPlan(
                         switch (stage) {
                             case STOP, START -> survey.restarts();
                             case SEND, VERIFY -> true;
+                            case SET_ASIDE -> survey.replaced().isPresent();
+                            case DISCARD -> survey.replaced().isPresent() && survey.deletes();
                             case DELETE -> survey.deletes();
                         })
                 .map(this::step)
@@ -121,6 +123,30 @@ public record TransferPlan(
     }
 
     Step step(Stage stage) {
+        return switch (stage) {
+            case SET_ASIDE ->
+                    new Step(
+                            survey.copyTitle(),
+                            Phrase.of("transfer.back.rename"),
+                            Phrase.of("transfer.back.rename.effect", asideTitle()),
+                            "",
+                            stage);
+            case DISCARD ->
+                    new Step(
+                            asideTitle(),
+                            Phrase.of("transfer.step.delete"),
+                            Phrase.of("transfer.back.delete.effect"),
+                            "",
+                            stage);
+            case STOP, SEND, VERIFY, START, DELETE -> commonStep(stage);
+        };
+    }
+
+    private String asideTitle() {
+        return survey.replaced().orElseThrow().asideTitle();
+    }
+
+    private Step commonStep(Stage stage) {
         var key = "transfer.step." + stage.name().toLowerCase(Locale.ROOT);
         var place = survey.place();
         return new Step(

@@ -44,6 +44,12 @@ public record TransferRequest(InstanceKey instance, OtherCluster target, Transfe
         if (survey.moves() || survey.earlier().isPresent()) {
             there = there.and(Right.EDIT, copy);
         }
+        var replaced = survey.replaced();
+        if (replaced.isPresent()) {
+            there =
+                    there.and(Right.DELETE, copy)
+                            .on(replaced.get().planned().instance().location());
+        }
         if (survey.deletes()) {
             here = here.and(Right.BACKUPS, subject());
             there = there.and(Right.BACKUPS, copy);

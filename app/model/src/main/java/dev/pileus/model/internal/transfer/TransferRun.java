@@ -26,8 +26,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// One run of a [TransferPlan]. After a failure it restores the original's state, unless the files
-/// differ or the copy has taken over, and reports what both clusters hold. It deletes nothing on
-/// the target. At no time can both instances of a move start by themselves.
+/// differ or the copy has taken over, and reports what both clusters hold. On the target it deletes
+/// only a [ReplacedInstance]. At no time can both instances of a move start by themselves.
 final class TransferRun {
     private static final ScopedValue<TransferRun> CURRENT = ScopedValue.newInstance();
     private static final Duration TIMEOUT = Duration.ofHours(6);
@@ -60,9 +60,11 @@ final class TransferRun {
 
     /// The steps in their order. They hold no state, so that equal plans are equal.
     enum Stage implements ProgressTask {
+        SET_ASIDE,
         STOP,
         SEND,
         VERIFY,
+        DISCARD,
         START,
         DELETE;
 
@@ -110,20 +112,28 @@ final class TransferRun {
 
     private void run(Stage stage, DoubleConsumer share) {
         switch (stage) {
+            case SET_ASIDE -> survey.replaced().orElseThrow().requireAsPlanned(target);
             case STOP -> {
-requireAsPlanned(true);
-power.markOriginal(sent.instance());
-}
+                requireAsPlanned(true);
+                power.markOriginal(sent.instance());
+            }
             case SEND -> requireAsPlanned(survey.instance().isRunning() && !survey.moves());
             case VERIFY -> {}
+            case DISCARD ->
+                    require(
+                            completed.contains(Stage.VERIFY),
+                            "transfer.unready",
+                            survey.copyTitle());
             case START -> requireOriginalUntouched();
             case DELETE -> requireReplaceable();
         }
         begun.add(stage);
         switch (stage) {
+            case SET_ASIDE -> survey.replaced().orElseThrow().setAside(target);
             case STOP -> power.stopOriginal(sent.instance());
             case SEND -> send(share);
             case VERIFY -> verify();
+            case DISCARD -> survey.replaced().orElseThrow().delete(target);
             case START -> {
                 releaseCopy();
                 power.startCopy();
@@ -277,6 +287,16 @@ power.markOriginal(sent.instance());
     }
 
     private List<Remark> recover() {
+        var left = new ArrayList<>(recoverInstances());
+        if (completed.contains(Stage.DISCARD)) {
+            left.add(Remark.neutral("transfer.back.deleted", survey.copyTitle()));
+        } else if (begun.contains(Stage.SET_ASIDE)) {
+            survey.replaced().flatMap(replaced -> replaced.putBack(target)).ifPresent(left::add);
+        }
+        return left;
+    }
+
+    private List<Remark> recoverInstances() {
         if (begun.contains(Stage.DELETE)) {
             // The original may be partly deleted, so the verified copy stays in service.
             return List.of(
@@ -289,7 +309,7 @@ power.markOriginal(sent.instance());
                             "transfer.left.takenOver", survey.originalTitle(), survey.copyTitle()));
         }
         if (custody == Custody.PASSING && !power.stopCopy()) {
-power.removeMark();
+            power.removeMark();
             return List.of(
                     Remark.danger(
                             "transfer.left.mayRun", survey.originalTitle(), survey.copyTitle()));
@@ -297,7 +317,9 @@ power.removeMark();
         var left = new ArrayList<Remark>();
         if (custody == Custody.NEITHER) {
             power.removeMark();
-            left.add(Remark.danger("transfer.left.held", survey.originalTitle(), survey.copyTitle()));
+            left.add(
+                    Remark.danger(
+                            "transfer.left.held", survey.originalTitle(), survey.copyTitle()));
         } else {
             left.add(restoreOriginal());
             power.endMark();
@@ -339,7 +361,11 @@ power.removeMark();
         }
         try {
             return InstanceReading.find(target, copy).isEmpty()
-                    ? Remark.neutral("transfer.left.nothing", title)
+                    ? Remark.neutral(
+                            survey.replaced().isPresent()
+                                    ? "transfer.back.nothing"
+                                    : "transfer.left.nothing",
+                            title)
                     : Remark.caution(
                             completed.contains(Stage.VERIFY)
                                     ? "transfer.left.verified"

@@ -32,14 +32,14 @@ import java.util.stream.Stream;
 
 /// What was read from both clusters for one transfer, and what follows from it.
 ///
-/// @param earlier the instance that a refresh will overwrite
+/// @param occupant the instance on the target that has the copy's name
 /// @param upload how an archive reaches the copy's member
 /// @param translation adapts the configuration to the target, except for the pool
 public record TransferSurvey(
         TransferSource source,
         InstanceReading original,
         TransferTarget target,
-        Optional<InstanceReading> earlier,
+        Optional<InstanceReading> occupant,
         ConfigRewrite translation,
         NetworkRules networkRules,
         MemberUpload upload,
@@ -71,10 +71,10 @@ public record TransferSurvey(
                             origin.serverVersion(),
                             connection.api(),
                             target.image());
-            var earlier =
+            var occupant =
                     target.image()
                             .instance(options.copy())
-                            .filter(_ -> options.kind() == Kind.REFRESH)
+                            .filter(_ -> options.kind() != Kind.COPY)
                             .flatMap(_ -> InstanceReading.find(connection.api(), options.copy()));
             var survey =
                     new TransferSurvey(
@@ -82,7 +82,7 @@ public record TransferSurvey(
                                     source, original, bytes, options.kind() == Kind.MOVE),
                             original,
                             target,
-                            earlier,
+                            occupant,
                             rewrite.withKeys(keys),
                             NetworkRules.read(
                                     source.api(),
@@ -102,11 +102,28 @@ public record TransferSurvey(
 
     private TransferSurvey with(MemberUpload way) {
         return new TransferSurvey(
-                source, original, target, earlier, translation, networkRules, way, options);
+                source, original, target, occupant, translation, networkRules, way, options);
     }
 
     Instance instance() {
         return original.instance();
+    }
+
+    /// Returns the instance that a refresh will overwrite.
+    Optional<InstanceReading> earlier() {
+        return occupant.filter(_ -> options.kind() == Kind.REFRESH);
+    }
+
+    /// Returns whether the instance was copied from the one that it is now sent onto.
+    boolean goesBack() {
+        return occupant.filter(there -> CopyMarker.isCopyOf(there.instance(), instance()))
+                .isPresent();
+    }
+
+    /// Returns the instance whose place a move back will take.
+    Optional<ReplacedInstance> replaced() {
+        return occupant.filter(_ -> moves() && goesBack())
+                .map(there -> new ReplacedInstance(target.name(), there));
     }
 
     InstanceKey key() {
@@ -236,12 +253,13 @@ public record TransferSurvey(
     ImportTarget place() {
         var wanted = options.place();
         var member =
-                earlier.map(one -> one.instance().location())
+                earlier()
+                        .map(one -> one.instance().location())
                         .filter(_ -> target.image().server().environment().serverClustered());
         return new ImportTarget(
                 wanted.project(),
                 wanted.name(),
-                earlier.map(InstanceReading::pool).orElseGet(this::newPool),
+                earlier().map(InstanceReading::pool).orElseGet(this::newPool),
                 member.orElseGet(this::newMember));
     }
 

@@ -74,7 +74,7 @@ final class SampleTransfer {
                             throw new AssertionError("connected");
                         }),
                 image.instance(options.copy())
-                        .filter(_ -> kind == Kind.REFRESH)
+                        .filter(_ -> kind != Kind.COPY)
                         .map(SampleTransfer::reading),
                 ConfigRewrite.NONE,
                 NetworkRules.NONE,

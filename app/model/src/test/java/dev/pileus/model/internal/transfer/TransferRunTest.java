@@ -47,6 +47,9 @@ class TransferRunTest {
             STOPPED.with("boot.autostart", "false").with(AutostartHold.KEY, "1:");
     private static final String EXPORT = PATH + "/backups/export-ID/export";
 
+    private static final List<Stage> STAGES =
+            List.of(Stage.STOP, Stage.SEND, Stage.VERIFY, Stage.START, Stage.DELETE);
+
     private String member = "";
     private final Script source = server(PATH);
     private final Script target = server("/1.0/instances").refuses("GET " + PATH, 404, "Not found");
@@ -146,7 +149,10 @@ class TransferRunTest {
         source.refuses("DELETE " + PATH, 500, "busy");
         move();
         for (var server : List.of(source, target)) {
-            assertThat(server.requests().stream().takeWhile(request -> !request.startsWith("PUT " + PATH + "/state")))
+            assertThat(
+                            server.requests().stream()
+                                    .takeWhile(request ->
+                                            !request.startsWith("PUT " + PATH + "/state")))
                     .anyMatch(request -> request.contains(PauseMark.KEY));
         }
     }
@@ -204,7 +210,7 @@ class TransferRunTest {
                                 () -> {
                                     var failure =
                                             catchRuntimeException(() -> {
-                                                for (var stage : Stage.values()) {
+                                                for (var stage : STAGES) {
                                                     before.getOrDefault(stage, () -> {}).run();
                                                     readBack.binding()
                                                             .run(() -> stage.run(sourceClient));
