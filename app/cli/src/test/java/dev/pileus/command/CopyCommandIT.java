@@ -60,7 +60,7 @@ class CopyCommandIT {
                 assertThat(instance(b, "spare").location()).isEqualTo("m2");
                 a.client("config", "device", "remove", "web", "data");
                 checkWayBack(a, b);
-checkFailedMoves(a, b);
+                checkFailedMoves(a, b);
                 checkMove(a, b);
 
                 a.launch("web", "m1");
@@ -157,9 +157,9 @@ checkFailedMoves(a, b);
                 try (var a = PileusCluster.start(ONE)) {
                     prepare(a, b);
                     checkRefresh(a, b);
-checkWayBack(a, b);
-checkMove(a, b);
-}
+                    checkWayBack(a, b);
+                    checkMove(a, b);
+                }
                 b.client("delete", "--force", "web", "spare");
                 try (var a = IncusCluster.start(ONE)) {
                     checkArchive(a, b);
@@ -177,9 +177,9 @@ checkMove(a, b);
                 try (var b = LxdCluster.start(ONE)) {
                     prepare(a, b);
                     checkRefresh(a, b);
-checkWayBack(a, b);
-checkMove(a, b);
-}
+                    checkWayBack(a, b);
+                    checkMove(a, b);
+                }
                 try (var b = IncusCluster.start(ONE)) {
                     checkArchive(a, b);
                 }
@@ -224,13 +224,16 @@ checkMove(a, b);
         a.client("config", "set", "web", "user.note=new");
         snapshot(a, "web", "s2");
         snapshot(b, "spare", "own");
-        assertThat(copy(0, "--name=spare", "--refresh", "--mode=push"))
+        assertThat(copy(4, "--name=spare", "--refresh")).contains("may be deleted: own.");
+        assertThat(copy(0, "--name=spare", "--refresh", "--mode=push", "--acknowledge"))
                 .contains("does not have them: own.");
         assertThat(content(b, "spare")).isEqualTo("the second");
         assertThat(instance(b, "spare").config()).containsEntry("user.note", "new");
         assertThat(b.client("query", "/1.0/instances/spare/snapshots"))
                 .contains("s1", "s2")
                 .doesNotContain("own");
+        a.client("query", "--wait", "-X", "DELETE", "/1.0/instances/web/snapshots/s2");
+        assertThat(copy(0, "--name=spare", "--refresh")).contains("does not have them: s2.");
 
         b.client("start", "spare");
         assertThat(copy(4, "--name=spare", "--refresh", "--acknowledge"))
@@ -273,7 +276,15 @@ checkMove(a, b);
     }
 
     private String back(int status, String... options) {
-        var words = new ArrayList<>(List.of("copy", "web", "--connect=b", "--to=a", "--yes", "--temp-dir=" + archives));
+        var words =
+                new ArrayList<>(
+                        List.of(
+                                "copy",
+                                "web",
+                                "--connect=b",
+                                "--to=a",
+                                "--yes",
+                                "--temp-dir=" + archives));
         words.addAll(List.of(options));
         return new SavedClusters(home, archives).run(status, words.toArray(String[]::new));
     }

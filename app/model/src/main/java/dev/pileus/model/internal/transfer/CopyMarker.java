@@ -1,6 +1,7 @@
 package dev.pileus.model.internal.transfer;
 
 import dev.pileus.api.Instance;
+import dev.pileus.api.InstanceSnapshot;
 import java.time.Instant;
 
 /// The configuration key by which a refresh recognizes its earlier copy. The value is `1 ORIGINAL
@@ -21,6 +22,12 @@ final class CopyMarker {
 
     static boolean isCopyOf(Instance original, Instance copy) {
         return copy.config().getOrDefault(KEY, "").startsWith(prefix(original, copy));
+    }
+
+    /// Returns whether a snapshot was taken of the copy itself, and not sent to it: a snapshot
+    /// holds the keys that its instance had.
+    static boolean wasTakenOfCopy(InstanceSnapshot snapshot, Instance original, Instance copy) {
+        return snapshot.config().getOrDefault(KEY, "").startsWith(prefix(original, copy));
     }
 
     /// Returns whether a copy may have run since it was last written.

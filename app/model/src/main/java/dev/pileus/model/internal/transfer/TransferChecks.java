@@ -2,6 +2,7 @@ package dev.pileus.model.internal.transfer;
 
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
+import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.model.internal.backup.restore.ImportLimits;
 import dev.pileus.model.internal.backup.restore.TargetCheck;
 import dev.pileus.model.internal.instances.copies.DeviceFilters;
@@ -49,7 +50,7 @@ final class TransferChecks {
             checkCopy();
         }
         survey.earlier().ifPresent(this::checkRefresh);
-survey.replaced().ifPresent(this::checkReplacement);
+        survey.replaced().ifPresent(this::checkReplacement);
         checkDisks();
         requireRead(survey.source().name(), source, Part.PROFILES);
         requireRead(survey.source().name(), source, Part.NETWORKS);
@@ -174,7 +175,7 @@ survey.replaced().ifPresent(this::checkReplacement);
         var title = survey.copyTitle();
         var copy = earlier.instance();
         boolean isCopy = CopyMarker.isCopyOf(instance, copy);
-if (!isCopy && !survey.goesBack()) {
+        if (!isCopy && !survey.goesBack()) {
             obstacles.add(Remark.danger("transfer.refresh.foreign", title, survey.originalTitle()));
             return;
         }
@@ -198,10 +199,19 @@ if (!isCopy && !survey.goesBack()) {
             askForOriginal(earlier);
             return;
         }
-        warnOfAny(earlier.snapshotsMissingIn(survey.original()), "transfer.refresh.snapshots");
+        var deleted = earlier.snapshotsMissingIn(survey.original());
+        warnOfAny(deleted, "transfer.refresh.snapshots");
         if (CopyMarker.wasStarted(instance, copy)) {
             cautions.addFirst(Remark.danger("transfer.refresh.started", title));
             losses.add(Phrase.of("transfer.refresh.consent", title));
+        } else {
+            askForSnapshots(
+                    earlier.snapshots().stream()
+                            .filter(snapshot -> CopyMarker.wasTakenOfCopy(snapshot, instance, copy))
+                            .map(InstanceSnapshot::name)
+                            .filter(deleted::contains)
+                            .sorted()
+                            .toList());
         }
     }
 
@@ -209,15 +219,25 @@ if (!isCopy && !survey.goesBack()) {
         var title = survey.copyTitle();
         var there = replaced.planned();
         refuseIf(!there.isStopped(), "transfer.back.running", title);
-        refuseIf(target.image().instance(replaced.aside()).isPresent(), "transfer.back.taken", replaced.asideTitle(), title);
+        refuseIf(
+                target.image().instance(replaced.aside()).isPresent(),
+                "transfer.back.taken",
+                replaced.asideTitle(),
+                title);
         if (!survey.deletes()) {
             cautions.add(Remark.caution("transfer.back.kept", title, replaced.asideTitle()));
             return;
         }
-        refuseIf(Flags.isOn(there.instance().setting("security.protection.delete")), "transfer.move.protected", title, "security.protection.delete");
+        refuseIf(
+                Flags.isOn(there.instance().setting("security.protection.delete")),
+                "transfer.move.protected",
+                title,
+                "security.protection.delete");
         askForOriginal(there);
         if (!there.backups().isEmpty()) {
-            cautions.add(Remark.caution("transfer.back.backups", title, String.join(", ", there.backups())));
+            cautions.add(
+                    Remark.caution(
+                            "transfer.back.backups", title, String.join(", ", there.backups())));
         }
     }
 
@@ -225,7 +245,8 @@ if (!isCopy && !survey.goesBack()) {
     /// written since it was copied.
     private void askForOriginal(InstanceReading there) {
         var title = survey.copyTitle();
-        var dependent = DeviceFilters.names(there.instance().expandedDevices(), DeviceFilters::isDependent);
+        var dependent =
+                DeviceFilters.names(there.instance().expandedDevices(), DeviceFilters::isDependent);
         refuseIf(!dependent.isEmpty(), "copies.dependent", String.join(", ", dependent));
         cautions.addFirst(Remark.danger("transfer.back.loses", title, survey.originalTitle()));
         losses.add(Phrase.of("transfer.back.consent", title));
@@ -234,20 +255,25 @@ if (!isCopy && !survey.goesBack()) {
 
     private void askForSnapshots(List<String> names) {
         if (!names.isEmpty()) {
-            losses.add(Phrase.of("transfer.snapshots.consent", survey.copyTitle(), String.join(", ", names)));
+            losses.add(
+                    Phrase.of(
+                            "transfer.snapshots.consent",
+                            survey.copyTitle(),
+                            String.join(", ", names)));
         }
     }
 
     /// Checks the arrival as that of a new instance, on a target without the earlier copy.
     private void checkTarget() {
         boolean isNew = survey.earlier().isEmpty();
-boolean needsFreeName = isNew && survey.replaced().isEmpty();
+        boolean needsFreeName = isNew && survey.replaced().isEmpty();
         var image =
                 target.image()
                         .withInstances(
                                 target.image().instances().stream()
                                         .filter(one ->
-                                                needsFreeName || !InstanceKey.of(one)
+                                                needsFreeName
+                                                        || !InstanceKey.of(one)
                                                                 .equals(survey.options().copy()))
                                         .toList());
         Stream.of(
