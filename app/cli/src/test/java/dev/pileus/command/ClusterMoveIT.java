@@ -134,6 +134,32 @@ class ClusterMoveIT {
     }
 
     @Test
+    void keepsAVolumeThatIsBackedUpDuringTheMove() throws Exception {
+        try (var a = IncusCluster.start(ONE);
+                var b = IncusCluster.start(ONE)) {
+            clusters().connect("a", a);
+            clusters().connect("b", b);
+            a.client("init", RealCluster.IMAGE, "web");
+            a.client("storage", "volume", "create", "default", "data");
+            a.client("storage", "volume", "attach", "default", "data", "web", "data", "/mnt");
+            var backups = "/1.0/storage-pools/default/volumes/custom/data/backups";
+            Runnable backUp =
+                    () ->
+                            a.client(
+                                    "query",
+                                    "--wait",
+                                    "-X",
+                                    "POST",
+                                    "-d",
+                                    "{\"name\":\"late\"}",
+                                    backups);
+
+            assertThat(faulty("Delete", backUp)).contains("changed meanwhile", "taken over");
+            assertThat(a.client("query", backups)).contains("late");
+        }
+    }
+
+    @Test
     void obeysARestrictedProjectAndKeepsASharedVolume() throws Exception {
         try (var a = IncusCluster.start(ONE);
                 var b = IncusCluster.start(ONE)) {

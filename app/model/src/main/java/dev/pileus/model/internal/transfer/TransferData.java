@@ -102,10 +102,18 @@ final class TransferData {
         for (var one : deleted()) {
             var now = VolumeReading.read(source, one.original().entity());
             if (!now.isConfiguredAs(one.original())
+                    || mayHaveUnannouncedBackups(now)
                     || !now.otherUsers(survey.instance()).isEmpty()) {
                 throw new FailedException(Phrase.of("transfer.touched", now.title()));
             }
         }
+    }
+
+    /// Returns false if the plan has warned that it could not list the backups.
+    private boolean mayHaveUnannouncedBackups(VolumeReading now) {
+        var announced = survey.source().volumeBackups().get(now.title());
+        return announced != null
+                && now.storedBackups(source).filter(announced::containsAll).isEmpty();
     }
 
     void deleteVolumes() {
