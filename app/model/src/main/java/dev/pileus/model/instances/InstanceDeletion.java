@@ -2,7 +2,6 @@ package dev.pileus.model.instances;
 
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
-import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.OperationWaiter;
@@ -10,6 +9,7 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.change.internal.DataIdentity;
+import dev.pileus.model.internal.power.InstanceStop;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.stored.StoredObjects;
@@ -187,9 +187,7 @@ public record InstanceDeletion(List<Doomed> instances, StockCommands commands) i
             if (!now.up() || !instance.up() || now.isProtected() || Task.isStopped()) {
                 return false;
             }
-            var stop = new InstanceStateChange("stop", 0, true, false);
-            OperationWaiter.finish(
-                    server, server.instances().change(key.project(), key.name(), stop), TIMEOUT);
+            InstanceStop.force(server, key);
             return true;
         }
 

@@ -1,7 +1,6 @@
 package dev.pileus.model.internal.backup.proof;
 
 import dev.pileus.api.Instance;
-import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.api.Project;
 import dev.pileus.api.StatusCode;
 import dev.pileus.base.internal.Retry;
@@ -10,6 +9,8 @@ import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.internal.power.InstanceStop;
+import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.List;
@@ -97,8 +98,7 @@ record ScratchProject(String name, String owner) {
     private void delete(ServerApi server, String instance) {
         var calls = server.instances();
         if (calls.get(name, instance).value().statusCode() != StatusCode.STOPPED) {
-            var stop = new InstanceStateChange("stop", 0, true, false);
-            OperationWaiter.finish(server, calls.change(name, instance, stop), TIMEOUT);
+            InstanceStop.force(server, new InstanceKey(name, instance));
         }
         OperationWaiter.finish(server, calls.delete(name, instance), TIMEOUT);
     }
