@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -41,16 +40,12 @@ class EveryKeyIT extends SampleServer {
 
     private void round(int round) {
         var name = "r" + round;
-        var settings = config(round, KeyDescription::isSupported, "instance", "kernel");
+        var settings = config(round, _ -> true, "instance", "kernel");
         var preseed =
                 Json.mapper()
                         .writeValueAsString(
                                 Map.of(
-                                        "config",
-                                                config(
-                                                        round,
-                                                        KeyDescription::isSupported,
-                                                        "server"),
+                                        "config", config(round, _ -> true, "server"),
                                         "projects", List.of(seed(round, name, "project", Map.of())),
                                         "storage_pools",
                                                 List.of(
@@ -109,7 +104,7 @@ class EveryKeyIT extends SampleServer {
 
         // the next round's values, as changes to what exists and runs
         var next = round + 1;
-        var later = config(next, KeyDescription::isSupported, "instance", "kernel");
+        var later = config(next, _ -> true, "instance", "kernel");
         succeeds(name + " instance", () -> update(DEFAULT, later, devices));
         succeeds(
                 name + " profile",
@@ -121,7 +116,9 @@ class EveryKeyIT extends SampleServer {
                 () -> server.networks().change(DEFAULT, BRIDGE, changes(next, "network_bridge")));
         succeeds(name + " restart", () -> change(DEFAULT, "restart"));
         if (round == 0) {
-            unsupportedKeys();
+            succeeds(
+                    "defaults of volumes",
+                    () -> server.storagePools().change("r0", changes(0, "storage_all")));
         }
         deleteInstances();
 
@@ -152,31 +149,6 @@ class EveryKeyIT extends SampleServer {
                                         name,
                                         changes(next, "storage_volume_dir")));
         succeeds(name + " network deletion", () -> server.networks().delete(DEFAULT, BRIDGE));
-    }
-
-    /// These keys may be refused when they are set, or when an instance relies on them.
-    private void unsupportedKeys() {
-        each("server", keys -> server.server().set(keys));
-        each(
-                "storage_volume_dir",
-                keys ->
-                        server.volumes()
-                                .change(DEFAULT, "r0", "", "r0", new ConfigUpdate("", keys)));
-        each(
-                "network_bridge",
-                keys -> server.networks().change(DEFAULT, BRIDGE, new ConfigUpdate("", keys)));
-        succeeds(
-                "defaults of volumes",
-                () -> server.storagePools().change("r0", changes(0, "storage_all")));
-        answers("start with unsupported keys", () -> change(DEFAULT, "restart"));
-    }
-
-    private void each(String entity, Consumer<Map<String, String>> set) {
-        for (var key : KeyCatalog.of(entity)) {
-            for (var value : key.isSupported() ? List.<String>of() : KeySamples.of(key)) {
-                answers(key.name(), () -> set.accept(Map.of(KeySamples.name(key), filled(value))));
-            }
-        }
     }
 
     private void devices() {
@@ -210,13 +182,12 @@ class EveryKeyIT extends SampleServer {
             int round, String name, String entity, Map<String, String> more) {
         var seed = new TreeMap<String, Object>(more);
         seed.put("name", name);
-        seed.put("config", config(round, KeyDescription::isSupported, entity));
+        seed.put("config", config(round, _ -> true, entity));
         return seed;
     }
 
     private ConfigUpdate changes(int round, String entity) {
-        return new ConfigUpdate(
-                "", config(round, key -> key.isSupported() && !key.memberSpecific(), entity));
+        return new ConfigUpdate("", config(round, key -> !key.memberSpecific(), entity));
     }
 
     private Map<String, String> config(

@@ -27,6 +27,11 @@ public interface DefinitionKind {
     /// Validates the name, keys and values. Both global and member-specific keys are accepted.
     void check(NewDefinition wanted);
 
+    /// Validates an edited or renamed pool or network, whose stored keys may be exempt.
+    default void check(NewDefinition wanted, Map<String, String> stored) {
+        check(wanted);
+    }
+
     /// Rejects a change of member-specific keys that the pool's or network's state on that member
     /// no longer allows.
     void checkChange(DefinitionPart part, Map<String, String> wanted);

@@ -153,7 +153,7 @@ public final class DefinitionsService {
                 .ifPresent(key -> {
                     throw kind.words().memberSpecific(key);
                 });
-        kind.check(wanted(definition, wanted.description(), config));
+        kind.check(wanted(definition, wanted.description(), config), definition.config());
         return Batch.builder()
                 .add(statements.change(definition, definition.stage(), wanted.description()))
                 .add(statements.replaceConfig(definition, config))
@@ -169,7 +169,7 @@ public final class DefinitionsService {
                 kind.completeChange(reader, definition.config(), Options.present(wanted.config()));
         var keys = DefinitionKeys.of(kind, config);
         kind.checkChange(part, keys.ofMember());
-        kind.check(wanted(definition, wanted.description(), keys.all()));
+        kind.check(wanted(definition, wanted.description(), keys.all()), definition.config(part));
         return Batch.builder()
                 .add(statements.change(definition, definition.stage(), wanted.description()))
                 .add(statements.replaceConfig(definition, keys.ofAll()))
@@ -195,7 +195,9 @@ public final class DefinitionsService {
                         throw kind.words().notMemberSpecificInChange(key.getKey());
                     });
             kind.checkChange(part, keys.ofMember());
-            kind.check(wanted(definition, definition.description(), keys.all()));
+            kind.check(
+                    wanted(definition, definition.description(), keys.all()),
+                    definition.config(part));
             return Batch.builder()
                     .add(
                             statements.change(
@@ -208,7 +210,9 @@ public final class DefinitionsService {
     public void rename(Scope scope, String name, String newName) {
         database.change(reader -> {
             var definition = known(reader, scope, name);
-            kind.check(new NewDefinition(newName, definition.type(), "", definition.config()));
+            kind.check(
+                    new NewDefinition(newName, definition.type(), "", definition.config()),
+                    definition.config());
             if (find(reader, scope, newName).isPresent()) {
                 throw kind.words().alreadyCreated(newName);
             }

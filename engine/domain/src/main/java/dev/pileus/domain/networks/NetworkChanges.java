@@ -38,14 +38,16 @@ final class NetworkChanges {
     /// all its keys.
     void check(Definition network, UnaryOperator<ConfigUpdate> edit) {
         var part = network.on(self.id()).filter(_ -> !self.isClustered());
+        var stored = part.map(network::config).orElse(network.config());
+        var config = edited(network, stored, edit);
+        checkKeys(network, stored, config);
         part.ifPresent(own -> checkOn(network, own, edit));
         checkUnderlay(network, edit);
         var forwards = database.read(reader -> ForwardsRepository.of(reader, network.name()));
         if (forwards.isEmpty()) {
             return;
         }
-        var config = edited(network, part.map(network::config).orElse(network.config()), edit);
-        NetworkKeys.check(setup.driver(network.type()), new LocalNetwork(network.name(), config));
+
         // Checks the forwards against the current subnet if `ipv4.address` or `ipv6.address` is
         // changed to `auto`, which keeps that subnet.
         config.replaceAll((key, value) ->
@@ -53,6 +55,20 @@ final class NetworkChanges {
                         ? network.config().getOrDefault(key, value)
                         : value);
         forwards.forEach(forward -> ForwardChecks.requireKept(forward, config));
+    }
+
+    /// Rejects invalid keys, and a change that takes a working network out of service. A network
+    /// that is already unusable can be repaired one key at a time.
+    private void checkKeys(
+            Definition network, Map<String, String> stored, Map<String, String> config) {
+        var driver = setup.driver(network.type());
+        var wanted = new LocalNetwork(network.name(), config);
+        NetworkKeys.check(driver, wanted, stored);
+        var complaint = driver.complaint(wanted);
+        if (complaint.isPresent()
+                && driver.complaint(new LocalNetwork(network.name(), stored)).isEmpty()) {
+            throw new ApiException(400, complaint.get());
+        }
     }
 
     /// Asks a member whether its host can provide the network with the changed member-specific
@@ -64,6 +80,7 @@ final class NetworkChanges {
             return;
         }
         var question = new CheckHost(network.type(), new LocalNetwork(network.name(), config));
+        NetworkKeys.check(setup.driver(network.type()), question.network(), network.config(part));
         if (part.location().id() == self.id()) {
             check(question);
         } else {
@@ -77,7 +94,7 @@ final class NetworkChanges {
         if (!Fan.isFan(wanted) || network.stage() != DefinitionStage.CREATED) {
             return;
         }
-        NetworkKeys.check(setup.driver(network.type()), new LocalNetwork(network.name(), wanted));
+
         var config = FanKeys.complete(setup, network.config(), wanted);
         if (Objects.equals(config.get(Fan.UNDERLAY), network.config().get(Fan.UNDERLAY))) {
             return;

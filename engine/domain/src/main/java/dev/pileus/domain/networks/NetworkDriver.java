@@ -30,6 +30,17 @@ public interface NetworkDriver {
     /// the global or the member-specific keys may be missing.
     default void validate(LocalNetwork network) {}
 
+    /// Returns whether [#bringUp] leaves out a key that an earlier release has stored.
+    default boolean ignores(String key, String value) {
+        return false;
+    }
+
+    /// Returns why [#bringUp] would fail on any host, although each key is valid by itself. May run
+    /// a program, but changes nothing.
+    default Optional<String> complaint(LocalNetwork network) {
+        return Optional.empty();
+    }
+
     /// Rejects with 400 a network that cannot be set up on this host, and changes nothing. Called
     /// before a network is created on this member, and before its member-specific keys change.
     void checkHost(LocalNetwork network);
@@ -37,8 +48,7 @@ public interface NetworkDriver {
     /// Rejects with 400 a new name that is taken on this host, before a network is renamed.
     default void checkName(String name) {}
 
-    /// Sets the network up on the host, or applies its changed keys. Fails with 400, before
-    /// anything has changed, for a key that is accepted but not implemented.
+    /// Sets the network up on the host, or applies its changed keys.
     void bringUp(LocalNetwork network);
 
     /// Removes from the host what [#bringUp] created for a network, and nothing else.

@@ -4,6 +4,7 @@ import dev.pileus.api.ApiException;
 import dev.pileus.domain.options.Options;
 import dev.pileus.domain.options.ValueRule;
 import dev.pileus.domain.options.internal.UnsupportedKeys;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -52,9 +53,16 @@ public final class NetworkKeys {
     ///
     /// @throws ApiException 400
     public static void check(NetworkDriver driver, LocalNetwork network) {
+        check(driver, network, Map.of());
+    }
+
+    /// Checks the keys that differ from the stored ones, so that a key which an earlier release has
+    /// accepted blocks no other change.
+    static void check(NetworkDriver driver, LocalNetwork network, Map<String, String> stored) {
         for (var entry : new TreeMap<>(network.config()).entrySet()) {
             var scope = "network_" + driver.type();
-            if (UnsupportedKeys.asksForNothing(scope, entry.getKey(), entry.getValue())) {
+            if (entry.getValue().equals(stored.get(entry.getKey()))
+                    || UnsupportedKeys.asksForNothing(scope, entry.getKey(), entry.getValue())) {
                 continue;
             }
             var option = "network \"%s\" option \"%s\"".formatted(network.name(), entry.getKey());

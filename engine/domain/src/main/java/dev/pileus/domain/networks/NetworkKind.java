@@ -65,9 +65,23 @@ final class NetworkKind implements DefinitionKind {
 
     @Override
     public void check(NewDefinition wanted) {
+        check(wanted, Map.of());
+        var complaint =
+                setup.driver(wanted.type())
+                        .complaint(
+                                new LocalNetwork(wanted.name(), Options.present(wanted.config())));
+        if (complaint.isPresent()) {
+            throw new ApiException(400, complaint.get());
+        }
+    }
+
+    @Override
+    public void check(NewDefinition wanted, Map<String, String> stored) {
         checkName(wanted.name());
         NetworkKeys.check(
-                setup.driver(wanted.type()), new LocalNetwork(wanted.name(), wanted.config()));
+                setup.driver(wanted.type()),
+                new LocalNetwork(wanted.name(), wanted.config()),
+                stored);
     }
 
     @Override

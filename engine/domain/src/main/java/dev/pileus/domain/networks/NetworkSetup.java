@@ -5,6 +5,7 @@ import dev.pileus.api.Network;
 import dev.pileus.database.Database;
 import dev.pileus.domain.ThisMember;
 import dev.pileus.domain.members.MembersReader;
+import dev.pileus.domain.options.Options;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -62,12 +63,20 @@ final class NetworkSetup {
         return host.isConfigurable() && !sharesHost();
     }
 
-    /// Rejects invalid configuration keys, and a network that cannot be set up on this host.
+    /// Rejects invalid member-specific keys, and a network that cannot be set up on this host.
+    /// Exempts the global and the ignored keys, which may come from an earlier release.
     ///
     /// @throws ApiException 400
     void check(String type, LocalNetwork network) {
-        NetworkKeys.check(driver(type), network);
-        driver(type).checkHost(network);
+        var driver = driver(type);
+        var exempt =
+                Options.only(
+                        network.config(),
+                        key ->
+                                !NetworkKeys.isMemberSpecific(key)
+                                        || driver.ignores(key, network.setting(key)));
+        NetworkKeys.check(driver, network, exempt);
+        driver.checkHost(network);
     }
 
     /// Checks a new network against the host and brings it up, unless that is deferred until an
@@ -86,14 +95,8 @@ final class NetworkSetup {
         try {
             driver.bringUp(network);
         } catch (ApiException e) {
-            if (e.status() != 400) {
-                driver.tearDown(network.name());
-                throw e;
-            }
-            // Creates the network although the driver refused to bring it up with 400, as it does
-            // for a key that is accepted but not implemented. Starting an instance on the network
-            // reports that error.
-            LOG.warn("The network stays down: {}", e.text());
+            driver.tearDown(network.name());
+            throw e;
         }
     }
 

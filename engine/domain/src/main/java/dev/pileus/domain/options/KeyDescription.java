@@ -18,17 +18,10 @@ public record KeyDescription(
         String initial,
         String summary) {
     private static final String IGNORED = "No effect: ";
-    private static final String UNSUPPORTED = "Not supported: ";
 
     /// Returns whether the key is accepted but has no effect.
     public boolean isIgnored() {
         return summary.startsWith(IGNORED);
-    }
-
-    /// Returns whether this server implements the key. An unsupported key, such as `dns.search`,
-    /// can be saved in a configuration, but applying that configuration fails.
-    public boolean isSupported() {
-        return !summary.startsWith(UNSUPPORTED);
     }
 
     /// Returns the key's summary without the `No effect: ` prefix that marks an ignored key.

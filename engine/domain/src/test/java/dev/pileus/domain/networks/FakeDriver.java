@@ -62,6 +62,18 @@ public final class FakeDriver implements NetworkDriver {
     }
 
     @Override
+    public boolean ignores(String key, String value) {
+        return !keys().knows(key);
+    }
+
+    @Override
+    public Optional<String> complaint(LocalNetwork network) {
+        return network.setting("ipv4.address").endsWith("/32")
+                ? Optional.of("no room")
+                : Optional.empty();
+    }
+
+    @Override
     public void checkHost(LocalNetwork network) {
         if (network.setting("bridge.external_interfaces").equals("eth0")) {
             throw new ApiException(400, "eth0 has addresses");

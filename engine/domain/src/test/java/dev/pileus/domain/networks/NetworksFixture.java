@@ -1,6 +1,10 @@
 package dev.pileus.domain.networks;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.Network.NewNetwork;
+import dev.pileus.database.Batch;
 import dev.pileus.database.local.LocalDatabase;
 import dev.pileus.domain.TestDatabase;
 import dev.pileus.domain.ThisMember;
@@ -16,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +62,27 @@ abstract class NetworksFixture {
 
     static void create(NetworksService networks, String name, Map<String, String> config) {
         networks.create(HERE, new NewNetwork(name, "", "", config));
+    }
+
+    /// Gives all networks a global key without validation, as an earlier release may have.
+    void store(String key, String value) {
+        requireNonNull(database)
+                .write(
+                        Batch.builder()
+                                .run("DELETE FROM networks_config WHERE key = ?", key)
+                                .run(
+                                        "INSERT INTO networks_config (network_id, key, value) SELECT id, ?, ? FROM networks",
+                                        key,
+                                        value)
+                                .build());
+    }
+
+    static UnaryOperator<ConfigUpdate> set(String key, String value) {
+        return present -> {
+            var config = new TreeMap<>(present.config());
+            config.put(key, value);
+            return new ConfigUpdate(present.description(), config);
+        };
     }
 
     static NewNetwork network(Map<String, String> config) {

@@ -68,10 +68,56 @@ class BridgesIT {
             server.incus("start", "c2");
             assertThat(lease(server, "c2")).contains("lease of 10.211.13.77 obtained");
 
+            refusesKeysThatWouldTakeItDown(server);
+            announcesNamesAndRoutes(server);
+
             server.incus("delete", "c2", "--force");
             server.incus("network", "delete", BRIDGE);
             assertThat(LINK).doesNotExist();
         }
+    }
+
+    private static void refusesKeysThatWouldTakeItDown(LoneServer server) {
+        server.refuses(
+                "\"security.acls\" is not supported",
+                "network",
+                "set",
+                BRIDGE,
+                "security.acls=web");
+        server.refuses("in \"nonsense\"", "network", "set", BRIDGE, "raw.dnsmasq=nonsense");
+        server.refuses("soon", "network", "set", BRIDGE, "ipv6.dhcp.expiry=soon");
+        server.refuses("no room", "network", "set", BRIDGE, "ipv4.address=10.211.13.1/32");
+    }
+
+    private static void announcesNamesAndRoutes(LoneServer server) {
+        server.incus(
+                "network",
+                "set",
+                BRIDGE,
+                "dns.search=a.test, b.test",
+                "dns.nameservers=10.211.13.53,fd42:211:13::53",
+                "ipv4.dhcp.routes=0.0.0.0/0,10.211.13.1",
+                "ipv4.routes=10.211.113.0/24",
+                "ipv6.routes=fd42:211:113::/64");
+        server.incus("restart", "c2", "--force");
+        var printOptions =
+                "printf '#!/bin/sh\\nbusybox env' >/show; busybox chmod +x /show; busybox udhcpc -n -q -t 20 -i eth0 -s /show";
+        assertThat(server.incus("exec", "c2", "--", "sh", "-c", printOptions).lines())
+                .contains(
+                        "search=a.test b.test",
+                        "dns=10.211.13.53",
+                        "staticroutes=0.0.0.0/0 10.211.13.1");
+        assertThat(routes()).contains("10.211.113.0/24", "fd42:211:113::/64");
+
+        server.incus("network", "set", BRIDGE, "ipv4.routes=", "ipv6.routes=");
+        await().atMost(TIMEOUT)
+                .untilAsserted(() ->
+                        assertThat(routes())
+                                .doesNotContain("10.211.113.0/24", "fd42:211:113::/64"));
+    }
+
+    private static String routes() {
+        return Command.of("ip", "route", "show", "table", "all", "dev", BRIDGE).output();
     }
 
     private static String lease(LoneServer server, String instance) {

@@ -9,7 +9,7 @@ import java.util.Optional;
 /// @param hardwareAddress the MAC address; empty to let the kernel choose
 /// @param ports the host interfaces attached to the bridge
 /// @param names the DNS settings; empty if DNS is disabled
-/// @param raw the unparsed lines of `raw.dnsmasq`
+/// @param raw further lines for dnsmasq: the [DhcpOptions], then `raw.dnsmasq`
 record Bridge(
         String name,
         int mtu,

@@ -72,6 +72,16 @@ public final class BridgeDriver implements NetworkDriver {
     }
 
     @Override
+    public boolean ignores(String key, String value) {
+        return BridgeKeys.isIgnored(key, value);
+    }
+
+    @Override
+    public Optional<String> complaint(LocalNetwork network) {
+        return BridgeTrial.complaint(network, folder(network.name()).path());
+    }
+
+    @Override
     public Optional<FanDriver> fan() {
         return Optional.of(fans);
     }
@@ -117,11 +127,16 @@ public final class BridgeDriver implements NetworkDriver {
             return;
         }
         var applied = folder(name).applied();
-        if (applied.equals(wanted.toString())) {
+        var routes = BridgeSettings.routes(network, wanted);
+        // Omits empty routes, so that a bridge that an earlier release has set up stays untouched.
+        var settings = routes.isEmpty() ? wanted.toString() : wanted + " routes=" + routes;
+        if (applied.equals(settings)) {
             // The table may have been deleted while no daemon ran.
             setFirewall(wanted);
         } else {
             apply(wanted, applied);
+            link.setRoutes(routes);
+            folder(name).saveApplied(settings);
         }
         server(name).serve(wanted);
         fans.bringUp(network, underlay);
@@ -143,7 +158,6 @@ public final class BridgeDriver implements NetworkDriver {
         ports(name).set(wanted.ports());
         IpForwarding.enable(wanted);
         setFirewall(wanted);
-        folder.saveApplied(wanted.toString());
     }
 
     private void setFirewall(Bridge bridge) {

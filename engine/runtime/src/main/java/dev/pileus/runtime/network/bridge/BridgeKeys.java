@@ -5,13 +5,17 @@ import static dev.pileus.domain.options.ValueRule.bool;
 import static dev.pileus.domain.options.ValueRule.oneOf;
 
 import dev.pileus.base.internal.CommaList;
+import dev.pileus.base.internal.IpLiterals;
+import dev.pileus.base.internal.Subnet;
 import dev.pileus.domain.networks.BridgeAddresses;
 import dev.pileus.domain.networks.Fan;
 import dev.pileus.domain.networks.FanKeys;
 import dev.pileus.domain.networks.NetworkKeys;
 import dev.pileus.domain.options.Options;
 import dev.pileus.domain.options.ValueRule;
+import dev.pileus.domain.options.internal.UnsupportedKeys;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /// The configuration keys of bridge networks, with their validation rules (contract 14).
@@ -20,6 +24,21 @@ final class BridgeKeys {
             "((25[0-5]|2[0-4]\\d|1?\\d?\\d)\\.){3}(25[0-5]|2[0-4]\\d|1?\\d?\\d)";
     private static final String RANGE = ADDRESS + "\\s*-\\s*" + ADDRESS;
 
+    private static final String DOMAIN = "(?=.{1,253}$)[\\w-]{1,63}(\\.[\\w-]{1,63})*\\.?";
+
+    /// The keys for which earlier releases stored values that they could not apply.
+    private static final Set<String> ONCE_UNCHECKED =
+            Set.of(
+                    "bridge.driver",
+                    "dns.nameservers",
+                    "dns.search",
+                    "ipv4.dhcp.routes",
+                    "ipv4.routes",
+                    "ipv6.routes");
+
+    /// An unsupported key that is never ignored, since the traffic would then pass unfiltered.
+    static final String ACLS = "security.acls";
+
     static final Options ALL =
             Options.builder()
                     .keys(
@@ -27,24 +46,18 @@ final class BridgeKeys {
                             "bgp.ipv4.nexthop",
                             "bgp.ipv6.nexthop",
                             "dns.domain",
-                            "dns.nameservers",
-                            "dns.search",
-                            "dns.zone.forward",
-                            "dns.zone.reverse.ipv4",
-                            "dns.zone.reverse.ipv6",
-                            "ipv4.dhcp.routes",
-                            "ipv4.nat.address",
                             "ipv4.ovn.ranges",
-                            "ipv4.routes",
                             "ipv6.dhcp.expiry",
                             "ipv6.dhcp.ranges",
-                            "ipv6.nat.address",
                             "ipv6.ovn.ranges",
-                            "ipv6.routes",
-                            "raw.dnsmasq",
-                            "security.acls")
-                    .keys(oneOf("native", "openvswitch"), "bridge.driver")
-                    .keys(BridgeKeys::interfaces, "bridge.external_interfaces")
+                            "raw.dnsmasq")
+                    .keys(oneOf("native").lacking("openvswitch", "native"), "bridge.driver")
+                    .keys(listOf(BridgeKeys::address), "dns.nameservers")
+                    .keys(listOf(like(DOMAIN)), "dns.search")
+                    .keys(BridgeKeys::dhcpRoutes, "ipv4.dhcp.routes")
+                    .keys(listOf(network(4)), "ipv4.routes")
+                    .keys(listOf(network(6)), "ipv6.routes")
+                    .keys(listOf(NetworkKeys.interfaceName()), "bridge.external_interfaces")
                     .keys(NetworkKeys.mtu(), "bridge.mtu")
                     .keys(oneOf("standard", "fan"), Fan.MODE)
                     .keys(FanKeys.underlayRule(), Fan.UNDERLAY)
@@ -72,21 +85,23 @@ final class BridgeKeys {
                             "ipv6.routing",
                             "security.acls.default.egress.logged",
                             "security.acls.default.ingress.logged")
-                    .keys(oneOf("before", "after"), "ipv4.nat.order", "ipv6.nat.order")
                     .keys(
                             oneOf("allow", "drop", "reject"),
                             "security.acls.default.egress.action",
                             "security.acls.default.ingress.action")
-                    .family(
-                            anything(),
-                            "bgp\\.peers\\.[^.]+\\.(address|asn|password|holdtime)|bgp\\.ipv[46]\\.nexthop")
-                    .family(
-                            anything(),
-                            "tunnel\\.[^.]+\\.(group|id|interface|local|port|protocol|remote|ttl)")
                     .userKeys()
                     .build();
 
     private BridgeKeys() {}
+
+    /// Returns whether a bridge is set up without a stored key that cannot take effect.
+    static boolean isIgnored(String key, String value) {
+        var rule =
+                ONCE_UNCHECKED.contains(key)
+                        ? ALL.rule(key)
+                        : UnsupportedKeys.rule("network_bridge", key);
+        return !key.equals(ACLS) && rule.flatMap(found -> found.complaint(value)).isPresent();
+    }
 
     private static ValueRule like(String pattern) {
         var shape = Pattern.compile(pattern);
@@ -96,9 +111,45 @@ final class BridgeKeys {
                         : Optional.of("invalid value: " + value);
     }
 
-    private static Optional<String> interfaces(String value) {
-        return CommaList.items(value).stream()
-                .flatMap(name -> NetworkKeys.interfaceName().complaint(name).stream())
-                .findFirst();
+    private static ValueRule listOf(ValueRule rule) {
+        return value ->
+                CommaList.items(value).stream()
+                        .flatMap(item -> rule.complaint(item).stream())
+                        .findFirst();
+    }
+
+    private static Optional<String> address(String value) {
+        return IpLiterals.parse(value).isPresent()
+                ? Optional.empty()
+                : Optional.of("Not an IP address \"%s\"".formatted(value));
+    }
+
+    /// Returns the rule for a subnet without host bits.
+    private static ValueRule network(int ipVersion) {
+        return value -> {
+            var network =
+                    Subnet.parse(value)
+                            .filter(subnet -> subnet.isIpv4() == (ipVersion == 4))
+                            .filter(subnet -> subnet.equals(subnet.network()));
+            return network.isPresent()
+                    ? Optional.empty()
+                    : Optional.of(
+                            "Not an IPv%d network address \"%s\"".formatted(ipVersion, value));
+        };
+    }
+
+    /// Accepts a list in which subnets alternate with their gateways.
+    private static Optional<String> dhcpRoutes(String value) {
+        var items = CommaList.items(value);
+        for (var i = 0; i < items.size(); i++) {
+            var rule = i % 2 == 0 ? network(4) : like(ADDRESS);
+            var complaint = rule.complaint(items.get(i));
+            if (complaint.isPresent()) {
+                return complaint;
+            }
+        }
+        return items.size() % 2 == 0
+                ? Optional.empty()
+                : Optional.of("missing gateway for route " + items.getLast());
     }
 }

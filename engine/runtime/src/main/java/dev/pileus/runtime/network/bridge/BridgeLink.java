@@ -3,14 +3,19 @@ package dev.pileus.runtime.network.bridge;
 import static dev.pileus.runtime.network.LinuxInterfaces.NET;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.base.internal.Subnet;
 import dev.pileus.runtime.HostFiles;
 import dev.pileus.runtime.network.HostCommand;
 import dev.pileus.runtime.network.LinuxInterfaces;
 import java.net.InetAddress;
+import java.util.List;
 import java.util.Optional;
 
 /// The host interface of a bridge, with its addresses.
 final class BridgeLink {
+    /// The routing protocol number, unassigned in Linux, that tells our routes from the host's.
+    private static final String OWN_ROUTES = "80";
+
     private final HostFiles files;
     private final String name;
     private final String mark;
@@ -91,6 +96,23 @@ final class BridgeLink {
         wanted.ipv6()
                 .ifPresent(ipv6 -> host.ip("-6", "address", "add", ipv6.address(), "dev", name));
         host.ip("link", "set", "dev", name, "up");
+    }
+
+    /// Replaces the engine's routes to the interface, which must be up.
+    void setRoutes(List<Subnet> subnets) {
+        host.ip("-4", "route", "flush", "dev", name, "proto", OWN_ROUTES);
+        if (HostCommand.hasIpv6()) {
+            host.ip("-6", "route", "flush", "dev", name, "proto", OWN_ROUTES);
+        }
+        for (var subnet : subnets) {
+            var family = subnet.isIpv4() ? "-4" : "-6";
+            var target = subnet.toString();
+            if (host.ip(family, "route", "show", "exact", target, "dev", name).isBlank()) {
+                // Appends, since `add` fails if another interface has the route, and `replace`
+                // takes it away.
+                host.ip(family, "route", "append", target, "dev", name, "proto", OWN_ROUTES);
+            }
+        }
     }
 
     void delete() {

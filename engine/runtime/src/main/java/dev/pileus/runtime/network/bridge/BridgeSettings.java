@@ -5,28 +5,13 @@ import dev.pileus.api.Flags;
 import dev.pileus.base.internal.CommaList;
 import dev.pileus.base.internal.Subnet;
 import dev.pileus.domain.networks.LocalNetwork;
-import dev.pileus.domain.options.internal.UnsupportedKeys;
+import dev.pileus.domain.options.Options;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.regex.Pattern;
 
-/// Translates a network's configuration into the settings of its bridge. Keys that are valid but
-/// not implemented are rejected here, when the bridge is needed.
+/// Translates a network's configuration into the settings of its bridge.
 final class BridgeSettings {
-    private static final Pattern DONE =
-            Pattern.compile(
-                    "bridge\\.(driver|external_interfaces|hwaddr|mtu)|dns\\.(domain|mode)"
-                            + "|ipv4\\.(address|dhcp|dhcp\\.(expiry|gateway|ranges)|firewall|nat|routing)"
-                            + "|ipv6\\.(address|dhcp|dhcp\\.(expiry|ranges|stateful)|firewall|nat|routing)"
-                            + "|raw\\.dnsmasq|user\\..+");
-
-    /// Keys that only qualify ACLs, BGP peers and OVN networks, and do nothing without them.
-    private static final Pattern INERT =
-            Pattern.compile(
-                    "security\\.acls\\.default\\..+|bgp\\.ipv[46]\\.nexthop|ipv[46]\\.ovn\\.ranges");
-
     /// The shortest prefix, in bits, for which dnsmasq assigns IPv6 addresses.
     private static final int SHORTEST_PREFIX = 64;
 
@@ -35,32 +20,46 @@ final class BridgeSettings {
     private final String name;
     private final Map<String, String> config;
 
-    private BridgeSettings(String name, Map<String, String> config) {
-        this.name = name;
-        this.config = config;
+    private BridgeSettings(LocalNetwork network) {
+        name = network.name();
+        config =
+                Options.without(
+                        network.config(),
+                        key ->
+                                key.startsWith("user.")
+                                        || BridgeKeys.isIgnored(key, network.setting(key)));
     }
 
     /// Returns the bridge settings of a network.
     ///
-    /// @throws ApiException 400 for an unsupported key or an unusable value
+    /// @throws ApiException 400 for ACLs or an unusable value
     static Bridge of(LocalNetwork network) {
-        return new BridgeSettings(network.name(), network.config()).bridge();
+        return new BridgeSettings(network).bridge();
+    }
+
+    /// Returns the further subnets that the host routes to a bridge, for the IP versions that it
+    /// has.
+    static List<Subnet> routes(LocalNetwork network, Bridge bridge) {
+        var settings = new BridgeSettings(network);
+        return CommaList.items(settings.text("ipv4.routes") + "," + settings.text("ipv6.routes"))
+                .stream()
+                .map(Subnet::of)
+                .filter(subnet ->
+                        subnet.isIpv4() ? bridge.ipv4().isPresent() : bridge.ipv6().isPresent())
+                .distinct()
+                .toList();
     }
 
     private Bridge bridge() {
-        new TreeMap<>(config)
-                .forEach((key, value) -> {
-                    if (UnsupportedKeys.asksForNothing("network_bridge", key, value)) {
-                        return;
-                    }
-                    if (!(DONE.matcher(key).matches() || INERT.matcher(key).matches())
-                            || (key.equals("bridge.driver") && !value.equals("native"))) {
-                        throw refused("option \"%s\" is not supported by this server", key);
-                    }
-                    if (!key.equals("raw.dnsmasq") && hasControl(value)) {
-                        throw refused("option \"%s\" has a control character", key);
-                    }
-                });
+        if (!text(BridgeKeys.ACLS).isEmpty()) {
+            throw refused(
+                    "option \"%s\" is not supported by this server: unset it", BridgeKeys.ACLS);
+        }
+        config.forEach((key, value) -> {
+            if (!key.equals("raw.dnsmasq") && hasControl(value)) {
+                throw refused("option \"%s\" has a control character", key);
+            }
+        });
         return new Bridge(
                 name,
                 number("bridge.mtu"),
@@ -74,7 +73,7 @@ final class BridgeSettings {
                                 new Bridge.Names(
                                         config.getOrDefault("dns.domain", "incus"),
                                         !text("dns.mode").equals("dynamic"))),
-                text("raw.dnsmasq"));
+                DhcpOptions.render(new LocalNetwork(name, config)) + text("raw.dnsmasq"));
     }
 
     private static boolean hasControl(String value) {

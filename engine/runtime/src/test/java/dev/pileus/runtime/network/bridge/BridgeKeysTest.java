@@ -40,4 +40,27 @@ class BridgeKeysTest {
                             assertThat(e.text()).isEqualTo(text);
                         });
     }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "security.acls|web|not supported",
+                "tunnel.a.protocol|vxlan|not supported",
+                "bgp.peers.a.asn|1|not supported",
+                "ipv4.nat.address|192.0.2.1|not supported",
+                "ipv6.ra|false|not supported",
+                "bridge.driver|openvswitch|not supported",
+                "dns.search|a b|invalid value",
+                "dns.nameservers|192.0.2.1,ns|Not an IP address",
+                "ipv4.routes|192.0.2.1/24|Not an IPv4 network",
+                "ipv6.routes|192.0.2.0/24|Not an IPv6 network",
+                "ipv4.dhcp.routes|192.0.2.0/24|missing gateway"
+            })
+    void namesTheKeyThatCannotTakeEffect(String key, String value, String reason) {
+        var driver = new BridgeDriver(new HostFiles(folder), folder);
+        assertThatThrownBy(
+                        () -> NetworkKeys.check(driver, new LocalNetwork("nn", Map.of(key, value))))
+                .hasMessageContainingAll(key, reason);
+    }
 }

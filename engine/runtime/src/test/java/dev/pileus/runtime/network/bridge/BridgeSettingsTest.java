@@ -151,15 +151,47 @@ class BridgeSettingsTest {
     @Test
     void ignoresAnUnsupportedKeyThatAsksForNothing() {
         assertThat(bridge(Map.of("ipv6.ra", "true"))).isEqualTo(bridge(Map.of()));
-        assertThat(refusal("ipv6.ra", "false")).contains("not supported");
+        assertThat(BridgeKeys.isIgnored("ipv6.ra", "true")).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "tunnel.a.protocol, vxlan",
+        "bridge.driver, openvswitch",
+        "dns.search, a b",
+        "ipv4.routes, x"
+    })
+    void comesUpWithoutAStoredKeyThatCannotTakeEffect(String key, String value) {
+        var network = new LocalNetwork("br1", Map.of(key, value));
+        assertThat(BridgeKeys.isIgnored(key, value)).isTrue();
+        assertThat(BridgeSettings.of(network)).isEqualTo(bridge(Map.of()));
+        assertThat(BridgeSettings.routes(network, BridgeSettings.of(network))).isEmpty();
+    }
+
+    @Test
+    void aUserKeyMayHaveSeveralLines() {
+        assertThat(bridge(Map.of("user.note", "a\nb"))).isEqualTo(bridge(Map.of()));
+    }
+
+    @Test
+    void announcesOnlyTheChosenNameServers() {
+        assertThat(
+                        bridge(
+                                        Map.of(
+                                                "dns.nameservers",
+                                                "fd42::1, fd42::2",
+                                                "raw.dnsmasq",
+                                                "no-resolv"))
+                                .raw()
+                                .lines())
+                .containsExactly(
+                        "dhcp-option-force=option:dns-server",
+                        "dhcp-option-force=option6:dns-server,[fd42::1],[fd42::2]",
+                        "no-resolv");
     }
 
     @Test
     void refusesWhatItCannotDo() {
-        assertThat(refusal("tunnel.a.protocol", "vxlan"))
-                .isEqualTo(
-                        "Network \"br1\": option \"tunnel.a.protocol\" is not supported by this server");
-        assertThat(refusal("bridge.driver", "openvswitch")).contains("\"bridge.driver\"");
         assertThat(refusal("ipv4.address", "10.1.2.1/32"))
                 .isEqualTo("Network \"br1\": 10.1.2.1/32 has no room for instances");
         assertThat(refusal("dns.domain", "a\ndhcp-script=/evil"))

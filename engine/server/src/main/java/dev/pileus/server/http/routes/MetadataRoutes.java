@@ -14,8 +14,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /// Serves `/1.0/metadata/configuration`: the configuration keys with their documentation, in the
-/// format of Incus 7. As in Incus, untrusted clients may read it. Unsupported keys are left out,
-/// since clients offer every listed key.
+/// format of Incus 7. As in Incus, untrusted clients may read it.
 public final class MetadataRoutes implements Routes {
     /// Matches the entity types whose configuration keys can have a separate value on each member:
     /// server, networks and storage pools.
@@ -46,7 +45,7 @@ public final class MetadataRoutes implements Routes {
 
     private static List<String> entities(KeyDescription key) {
         if (!key.entity().equals(ALL_POOLS)) {
-            return key.isSupported() ? List.of(key.entity()) : List.of();
+            return List.of(key.entity());
         }
         return KeyCatalog.all().stream()
                 .map(KeyDescription::entity)
