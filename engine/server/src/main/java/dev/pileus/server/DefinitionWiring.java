@@ -14,6 +14,7 @@ import dev.pileus.domain.networks.NetworkLeases;
 import dev.pileus.domain.networks.NetworkMemberHooks;
 import dev.pileus.domain.networks.NetworksService;
 import dev.pileus.domain.networks.ProjectNetworks;
+import dev.pileus.domain.networks.internal.NetworkWarnings;
 import dev.pileus.domain.peers.Message.Done;
 import dev.pileus.domain.peers.MessageHandlers;
 import dev.pileus.domain.peers.Peers;
@@ -137,6 +138,10 @@ final class DefinitionWiring {
         return resources.resources().memory().total();
     }
 
+    NetworkWarnings networkWarnings() {
+        return new NetworkWarnings(networkHost, base.here, warnings);
+    }
+
     WarningsService warnings() {
         return warnings;
     }
@@ -174,7 +179,7 @@ final class DefinitionWiring {
     List<Routes> routes(TargetForwarding forwarding, ProjectPurge purge) {
         return List.of(
                 new StoragePoolRoutes(pools, forwarding),
-                new NetworkRoutes(networks, forwarding),
+                new NetworkRoutes(networks, networkWarnings(), forwarding),
                 new NetworkForwardRoutes(
                         new ForwardsService(base.global, base.here, networkHost, base.events),
                         forwarding),

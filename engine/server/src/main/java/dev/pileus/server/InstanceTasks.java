@@ -11,9 +11,11 @@ import dev.pileus.domain.instances.lifecycle.InstanceSupervisor;
 import dev.pileus.domain.instances.lifecycle.internal.Autostart;
 import dev.pileus.domain.networks.FanService;
 import dev.pileus.domain.networks.NetworkHost;
+import dev.pileus.domain.networks.internal.NetworkWarnings;
 import dev.pileus.domain.schedules.SnapshotScheduler;
 import dev.pileus.domain.volumes.VolumeRecovery;
 import dev.pileus.domain.volumes.internal.UnknownDataWarnings;
+import dev.pileus.server.peers.CoalescingTask;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -106,16 +108,41 @@ final class InstanceTasks implements AutoCloseable {
                         }));
     }
 
-    void start(MoveWiring moves, VolumeRecovery volumes, UnknownDataWarnings unknownData) {
-        changes.add(follow(NetworkHost.TABLES, networks::follow));
+    void start(
+            MoveWiring moves,
+            VolumeRecovery volumes,
+            NetworkWarnings warnings,
+            UnknownDataWarnings unknownData) {
+        var reporter = reporter("network-warnings", warnings::reconcile);
+        Work followNetworks =
+                () -> {
+                    networks.follow();
+                    reporter.ask();
+                };
+        changes.add(follow(NetworkHost.TABLES, followNetworks));
         changes.add(follow(Set.of("instances"), networks::followInstances));
         changes.add(follow(FanService.TABLES, networks.fans()::invalidate));
         changes.add(follow(InstanceSupervisor.TABLES, keeper::follow));
         changes.add(follow(ImageVolumes.TABLES, images::follow));
         var steps = new ArrayList<>(moves.recovery());
-        steps.addAll(List.of(volumes::run, this::startInstances, () -> repeat(moves, volumes)));
+        steps.addAll(
+                List.of(
+                        volumes::run,
+                        this::startInstances,
+                        () -> attempt(followNetworks),
+                        () -> repeat(moves, volumes)));
         steps.add(() -> every(tidying, Duration.ZERO, UNKNOWN_DATA, alone(unknownData::reconcile)));
         begin(clock, steps);
+    }
+
+    /// Returns a task that updates warnings on request and every minute. It has its own thread,
+    /// since a write blocks while the cluster has no quorum.
+    private CoalescingTask reporter(String name, Work update) {
+        var task =
+                CoalescingTask.start(name, () -> attempt(() -> runIgnoringDatabaseErrors(update)));
+        changes.add(task::close);
+        every(clock, TIDY, task::ask);
+        return task;
     }
 
     /// Updates the warnings about confinement, at once and then every minute.
@@ -182,7 +209,7 @@ final class InstanceTasks implements AutoCloseable {
     }
 
     private void repeat(MoveWiring moves, VolumeRecovery volumes) {
-        attempt(networks::follow);
+        everyAlone(TIDY, networks::retry);
         every(fans, POLL_INTERVAL, networks.fans()::poll);
         every(clock, POLL_INTERVAL, this::reconcileAsync);
         every(tidying, TIDY, keeper::tidy);

@@ -39,6 +39,7 @@ import dev.pileus.domain.members.Architecture;
 import dev.pileus.domain.members.MembersService;
 import dev.pileus.domain.moves.MoveService;
 import dev.pileus.domain.networks.NetworkHost;
+import dev.pileus.domain.networks.internal.NetworkWarnings;
 import dev.pileus.domain.peers.MessageHandlers;
 import dev.pileus.domain.peers.Peers;
 import dev.pileus.domain.placement.PlacementService;
@@ -92,6 +93,7 @@ final class InstanceWiring implements AutoCloseable {
     private final InstanceTasks tasks;
     private final ConfinementWarnings confinement;
     private final UnknownDataWarnings unknownData;
+    private final NetworkWarnings networkWarnings;
     private final InstanceAccessWiring access;
 
     /// Creates the instance services.
@@ -122,6 +124,7 @@ final class InstanceWiring implements AutoCloseable {
                         peers,
                         VolumeCustody.Activity.of(containers, work));
         networks = definitions.networkHost();
+        networkWarnings = definitions.networkWarnings();
         removal = new InstanceRemoval(base.global, containers, volumes, base.events, work);
         confinement =
                 new ConfinementWarnings(
@@ -326,7 +329,7 @@ final class InstanceWiring implements AutoCloseable {
     /// @param storage recovers custom volumes before the instances that use them start
     AutoCloseable start(MoveWiring moveWiring, ImageAndVolumeWiring storage) {
         containers.resume();
-        tasks.start(moveWiring, storage.recovery, unknownData);
+        tasks.start(moveWiring, storage.recovery, networkWarnings, unknownData);
         tasks.schedule(
                 SnapshotScheduler.of(
                         base.localClock(),

@@ -6,11 +6,15 @@ import dev.pileus.api.Network.NetworkLease;
 import dev.pileus.domain.definitions.Definition.DefinitionStage;
 import dev.pileus.domain.peers.Message;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +44,9 @@ public final class NetworkHost implements NicNetworks {
     /// The last error from applying each network to the host, by network name, so that it is logged
     /// only once.
     private final Map<String, String> problems = new HashMap<>();
+
+    /// Why each network last failed to come up, by network name.
+    private final Map<String, String> failures = new ConcurrentHashMap<>();
 
     public NetworkHost(NetworksService networks, NetworkLeases leases) {
         this.networks = networks;
@@ -100,8 +107,14 @@ public final class NetworkHost implements NicNetworks {
                             .formatted(network.name(), network.status()));
         }
         var local = LocalNetwork.of(networks.withSubnets(network));
-        setup.driver(network.type()).bringUp(local);
-        fans.connect(local);
+        try {
+            setup.driver(network.type()).bringUp(local);
+            fans.connect(local);
+        } catch (ApiException e) {
+            failures.put(network.name(), e.text());
+            throw e;
+        }
+        failures.remove(network.name());
         return local;
     }
 
@@ -124,8 +137,38 @@ public final class NetworkHost implements NicNetworks {
         }
     }
 
+    /// Reconciles the host if a network has failed to come up, since the cause may be gone.
+    public void retry() {
+        if (!failures.isEmpty()) {
+            follow();
+        }
+    }
+
+    /// Returns what is wrong with each of this member's networks.
+    public List<Condition> conditions() {
+        var conditions = new ArrayList<Condition>();
+        for (var driver : setup.drivers()) {
+            for (var network : networks.allHere(driver.type())) {
+                var ignored = new TreeMap<>(network.config());
+                ignored.entrySet().removeIf(key -> !driver.ignores(key.getKey(), key.getValue()));
+                conditions.add(
+                        new Condition(
+                                network,
+                                List.copyOf(ignored.keySet()),
+                                failures.getOrDefault(network.name(), "")));
+            }
+        }
+        return conditions;
+    }
+
+    /// The faults of a network on this member.
+    ///
+    /// @param failure why it did not come up; empty if it did, or was not tried
+    public record Condition(Network network, List<String> ignoredKeys, String failure) {}
+
     private void reconcile() {
         var isImmediate = setup.isImmediate();
+        var deleted = new HashSet<>(failures.keySet());
         for (var driver : setup.drivers()) {
             // Lists the host's active networks before reading the database, so that a network
             // created meanwhile is not torn down.
@@ -133,11 +176,13 @@ public final class NetworkHost implements NicNetworks {
             var all = networks.allHere(driver.type());
             active.stream().filter(name -> isMissing(name, all)).forEach(driver::tearDown);
             for (var network : all) {
+                deleted.remove(network.name());
                 if (isCreated(network)) {
                     follow(driver, network, isImmediate || active.contains(network.name()));
                 }
             }
         }
+        deleted.forEach(failures::remove);
     }
 
     private static boolean isMissing(String name, List<Network> all) {
@@ -151,6 +196,10 @@ public final class NetworkHost implements NicNetworks {
                 bringUp(completed);
                 setup.forward(completed);
                 leases.follow(driver, network.name());
+            } else {
+                // Forgets the failure of a network that waits for an instance, since nothing
+                // retries it.
+                failures.remove(network.name());
             }
             problems.remove(network.name());
         } catch (ApiException e) {

@@ -10,6 +10,8 @@ public enum WarningType {
     POOL_UNAVAILABLE("Storage pool unavailable", Severity.HIGH),
     UNKNOWN_DATA("Storage holds data that the database does not know", Severity.MODERATE),
     SETTING_IGNORED("Configuration key has no effect", Severity.LOW),
+    NETWORK_UNAVAILABLE("Network unavailable", Severity.HIGH),
+    NETWORK_KEY_IGNORED("Network key has no effect", Severity.MODERATE),
     APPARMOR_DISABLED("AppArmor support has been disabled", Severity.LOW),
     SECCOMP_MISSING("Seccomp policy is missing", Severity.MODERATE),
     INSTANCE_UNCONFINED("Instance is not confined by AppArmor", Severity.MODERATE),

@@ -130,6 +130,15 @@ public final class WarningsService {
                 .toList();
     }
 
+    /// Returns whether the named member has an unresolved warning of this type about an object.
+    public boolean isUnresolved(WarningType type, String member, String entityUrl) {
+        return list().stream()
+                .filter(warning -> warning.type().equals(type.title()))
+                .filter(warning -> !warning.status().equals(WarningStatus.RESOLVED.word()))
+                .anyMatch(warning ->
+                        warning.location().equals(member) && warning.entityUrl().equals(entityUrl));
+    }
+
     /// Acknowledges a warning, or resets it to new.
     ///
     /// @param status `acknowledged` or `new`

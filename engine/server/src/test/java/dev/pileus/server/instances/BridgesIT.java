@@ -70,6 +70,7 @@ class BridgesIT {
 
             refusesKeysThatWouldTakeItDown(server);
             announcesNamesAndRoutes(server);
+            warnsOfAKeyThatAnEarlierReleaseStored(server);
 
             server.incus("delete", "c2", "--force");
             server.incus("network", "delete", BRIDGE);
@@ -114,6 +115,20 @@ class BridgesIT {
                 .untilAsserted(() ->
                         assertThat(routes())
                                 .doesNotContain("10.211.113.0/24", "fd42:211:113::/64"));
+    }
+
+    private static void warnsOfAKeyThatAnEarlierReleaseStored(LoneServer server) {
+        server.incus(
+                "admin",
+                "sql",
+                "global",
+                "INSERT INTO networks_config (network_id, key, value) SELECT id, 'dns.zone.forward', 'old' FROM networks");
+        server.incus("network", "set", BRIDGE, "dns.domain=lab");
+        server.incus("restart", "c2", "--force");
+        await().atMost(TIMEOUT)
+                .untilAsserted(() ->
+                        assertThat(server.incus("warning", "list"))
+                                .contains("Network key has no effect"));
     }
 
     private static String routes() {

@@ -6,6 +6,7 @@ import dev.pileus.api.Network;
 import dev.pileus.api.Network.NewNetwork;
 import dev.pileus.domain.Urls;
 import dev.pileus.domain.networks.NetworksService;
+import dev.pileus.domain.networks.internal.NetworkWarnings;
 import dev.pileus.server.http.Access;
 import dev.pileus.server.http.ApiResponse;
 import dev.pileus.server.http.Listing;
@@ -22,10 +23,13 @@ public final class NetworkRoutes implements Routes {
     private static final String NETWORK = NETWORKS + "/{name}";
 
     private final NetworksService networks;
+    private final NetworkWarnings warnings;
     private final TargetForwarding forwarding;
 
-    public NetworkRoutes(NetworksService networks, TargetForwarding forwarding) {
+    public NetworkRoutes(
+            NetworksService networks, NetworkWarnings warnings, TargetForwarding forwarding) {
         this.networks = networks;
+        this.warnings = warnings;
         this.forwarding = forwarding;
     }
 
@@ -67,7 +71,8 @@ public final class NetworkRoutes implements Routes {
                 request.target().isEmpty()
                         ? networks.get(request.project(), name)
                         : networks.getOn(request.project(), name, request.target());
-        return ApiResponse.editable(shown(request, network), network.writable());
+        return ApiResponse.editable(
+                shown(request, warnings.withStatus(network, request.target())), network.writable());
     }
 
     private static Network shown(Request request, Network network) {
