@@ -65,6 +65,17 @@ class InstancesOfAClusterTest {
     }
 
     @Test
+    void getNoRequestThatTheirMemberIsTooOldFor() {
+        var instance = place("a", "m2");
+        server.database.write(Batch.run("UPDATE nodes SET api_extensions = 7"));
+        server.instances.requireRelease(instance, 7);
+        assertRefused(
+                503,
+                "Member \"m2\" must be upgraded first",
+                () -> server.instances.requireRelease(instance, 8));
+    }
+
+    @Test
     void areInErrorWhereNobodyAnswers() {
         var here = place("a", "m1");
         place("b", "m2");

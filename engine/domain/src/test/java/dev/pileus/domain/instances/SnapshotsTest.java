@@ -106,7 +106,7 @@ class SnapshotsTest {
         server.restrict();
         assertThat(server.change(instance, "start", false)).isEmpty();
         Files.writeString(server.rootfs("c1").resolve("note"), "later");
-        assertThat(server.end(server.snapshots.restoring(instance, "s")).err())
+        assertThat(server.end(server.snapshots.restoring(instance, "s", false)).err())
                 .contains("Privileged");
         assertThat(server.rootfs("c1").resolve("note")).hasContent("later");
         assertThat(server.containers.up).containsKey("c1");
@@ -122,11 +122,28 @@ class SnapshotsTest {
         assertThat(server.change(instance, "start", false)).isEmpty();
         Files.writeString(server.rootfs("c1").resolve("note"), "later");
         server.containers.whileEnding = server::restrict;
-        assertThat(server.end(server.snapshots.restoring(instance, "s")).err())
+        assertThat(server.end(server.snapshots.restoring(instance, "s", false)).err())
                 .contains("Privileged");
         server.keeper.tidy();
         assertThat(server.containers.up).containsKey("c1");
         assertThat(server.rootfs("c1").resolve("note")).hasContent("later");
+    }
+
+    @Test
+    void restoresOnlyTheFilesWhereTheKeysAreRefused() throws IOException {
+        server.set(instance, Map.of("security.privileged", "true"));
+        take("s");
+        server.set(instance, Map.of("security.privileged", "false"));
+        server.restrict();
+        Files.writeString(server.rootfs("c1").resolve("note"), "later");
+        var present = server.again(instance).own();
+
+        assertThat(server.end(server.snapshots.restoring(instance, "s", false)).err())
+                .contains("--diskonly");
+        assertThat(server.end(server.snapshots.restoring(instance, "s", true)).err()).isEmpty();
+
+        assertThat(server.rootfs("c1").resolve("note")).hasContent("from the image");
+        assertThat(server.again(instance).own()).isEqualTo(present);
     }
 
     @Test
@@ -135,14 +152,14 @@ class SnapshotsTest {
         take("s");
         Files.writeString(server.rootfs("c1").resolve("note"), "later");
         server.set(server.again(instance), Map.of("user.a", "later"));
-        assertThat(server.end(server.snapshots.restoring(instance, "s")).err()).isEmpty();
+        assertThat(server.end(server.snapshots.restoring(instance, "s", false)).err()).isEmpty();
         assertThat(server.rootfs("c1").resolve("note")).hasContent("from the image");
         assertThat(server.again(instance).setting("user.a")).isEqualTo("b");
         assertThat(server.containers.up).containsKey("c1");
         assertRefused(
                 404,
                 "Instance snapshot not found",
-                () -> server.snapshots.restoring(instance, "nope"));
+                () -> server.snapshots.restoring(instance, "nope", false));
     }
 
     @Test

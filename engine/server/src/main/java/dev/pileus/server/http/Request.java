@@ -2,6 +2,7 @@ package dev.pileus.server.http;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.domain.caller.Caller;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
@@ -297,8 +298,11 @@ public final class Request {
         }
     }
 
-    /// Returns the raw body, without a size limit.
+    /// Returns the raw body, without a size limit; also after [#document] has read it.
     public InputStream body() {
+        if (bytes != null) {
+            return new ByteArrayInputStream(bytes);
+        }
         return peeked != null ? peeked : org.eclipse.jetty.server.Request.asInputStream(exchange);
     }
 

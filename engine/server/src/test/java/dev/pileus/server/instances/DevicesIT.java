@@ -96,6 +96,19 @@ class DevicesIT {
         incus("restart", "c1", "--force");
         assertThat(inside("cat", "/etc/told")).isEqualTo("hello");
         assertThat(inside("ls", "/srv")).isEmpty();
+
+        inside("mkdir", "/later");
+        assertRefused("Stateful", "snapshot", "restore", "c1", "with-v1", "--stateful");
+        incus(
+                "query",
+                "--wait",
+                "-X",
+                "PUT",
+                "/1.0/instances/c1",
+                "-d",
+                "{\"restore\": \"with-v1\", \"disk_only\": true}");
+        assertThat(inside("ls", "/")).doesNotContain("later");
+        assertThat(incus("config", "device", "list", "c1")).doesNotContain("v1");
     }
 
     @Test

@@ -64,7 +64,7 @@ class MovesIT {
         cluster.client("start", "c1");
         assertThat(cluster.client("exec", "c1", "--", "ls", "-ln", "/srv")).isEqualTo(seen);
         assertThat(cluster.client("exec", "c1", "--", "cat", "/srv/own")).isEqualTo("mine");
-        cluster.client("snapshot", "restore", "c1", "before");
+        cluster.clientAt("m1", "snapshot", "restore", "c1", "before");
         assertThat(cluster.client("exec", "c1", "--", "cat", "/srv/own")).isEqualTo("mine");
     }
 

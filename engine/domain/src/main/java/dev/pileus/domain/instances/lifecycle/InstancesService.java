@@ -25,6 +25,7 @@ import dev.pileus.domain.instances.power.InstanceRunner;
 import dev.pileus.domain.instances.rules.DeviceChecks;
 import dev.pileus.domain.instances.rules.InstanceRules;
 import dev.pileus.domain.instances.rules.NicNames;
+import dev.pileus.domain.members.MembersReader;
 import dev.pileus.domain.operations.BackgroundTask;
 import dev.pileus.domain.operations.OperationsService;
 import dev.pileus.domain.options.Options;
@@ -108,6 +109,19 @@ public final class InstancesService {
     /// Returns whether the instance is located on this member.
     public boolean isHere(StoredInstance instance) {
         return instance.member() == here.id();
+    }
+
+    /// Rejects a request that the instance's member may not understand, since it runs an earlier
+    /// release.
+    ///
+    /// @param apiExtensions the number of API extensions of the first release that understands it
+    /// @throws ApiException 503
+    public void requireRelease(StoredInstance instance, int apiExtensions) {
+        var member = database.read(reader -> MembersReader.known(reader, instance.member()));
+        if (member.version().apiExtensions() < apiExtensions) {
+            throw new ApiException(
+                    503, "Member \"%s\" must be upgraded first".formatted(member.name()));
+        }
     }
 
     /// Updates description, configuration, devices and profiles, and applies them to a running

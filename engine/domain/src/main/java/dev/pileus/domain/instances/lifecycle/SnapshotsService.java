@@ -282,17 +282,22 @@ public final class SnapshotsService {
     /// Starts an operation that restores a snapshot. A running instance is stopped and started
     /// again.
     ///
+    /// @param diskOnly whether the instance keeps its present keys, devices and profiles
     /// @throws ApiException 404 if the snapshot does not exist
-    public Operation restoring(StoredInstance instance, String name) {
+    public Operation restoring(StoredInstance instance, String name, boolean diskOnly) {
         database.read(reader -> known(reader, instance, name));
-        return run("Restoring snapshot", instance, name, (held, now) -> restore(held, now, name));
+        return run(
+                "Restoring snapshot",
+                instance,
+                name,
+                (held, now) -> restore(held, now, name, diskOnly));
     }
 
-    private void restore(Held held, StoredInstance instance, String name)
+    private void restore(Held held, StoredInstance instance, String name, boolean diskOnly)
             throws InterruptedException {
         var snapshot = database.read(reader -> known(reader, instance, name));
         // Validates the snapshot's configuration before any file is changed.
-        database.read(reader -> restored(reader, instance, snapshot));
+        database.read(reader -> restored(reader, instance, snapshot, diskOnly));
         var volume = volumes.whole(instance);
         var incoming = volume.temporary(Purpose.INCOMING, instance.id());
         incoming.createFrom(volume, name, VolumeSettings.DEFAULT);
@@ -302,7 +307,7 @@ public final class SnapshotsService {
         }
         power.end(held, instance, TIMEOUT);
         try {
-            database.change(reader -> restored(reader, instance, snapshot));
+            database.change(reader -> restored(reader, instance, snapshot, diskOnly));
         } catch (RuntimeException e) {
             incoming.delete();
             throw e;
@@ -319,9 +324,19 @@ public final class SnapshotsService {
     }
 
     private Batch restored(
-            Reader reader, StoredInstance instance, StoredInstanceSnapshot snapshot) {
-        return InstanceRules.forRestore(
-                reader, checks, Instances.latest(reader, instance), snapshot.content());
+            Reader reader,
+            StoredInstance instance,
+            StoredInstanceSnapshot snapshot,
+            boolean diskOnly) {
+        var now = Instances.latest(reader, instance);
+        try {
+            return diskOnly
+                    ? Batch.empty()
+                    : InstanceRules.forRestore(reader, checks, now, snapshot.content());
+        } catch (ApiException e) {
+            throw new ApiException(
+                    e.status(), e.text() + ". To restore only the files, use --diskonly");
+        }
     }
 
     /// Deletes the member's expired snapshots. Locked instances are skipped until the next run.

@@ -17,4 +17,9 @@ public final class ApiExtensions {
     public static List<String> all() {
         return NAMES;
     }
+
+    /// Returns the least number of extensions that a member announces if it has this one.
+    static int countWith(String name) {
+        return NAMES.indexOf(name) + 1;
+    }
 }

@@ -67,7 +67,7 @@ public final class InstanceRoutes implements Routes {
     public void addTo(RouteTable.Builder table) {
         table.get(INSTANCES, Access.PROJECT, this::list)
                 .get(INSTANCE, Access.PROJECT, this::showAnywhere)
-                .put(INSTANCE, Access.PROJECT, homes.atHome(this::replace))
+                .put(INSTANCE, Access.PROJECT, this::replaceAnywhere)
                 .patch(INSTANCE, Access.PROJECT, homes.atHome(this::patch))
                 .post(INSTANCE, Access.PROJECT, this::renameAnywhere)
                 .delete(INSTANCE, Access.PROJECT, homes.atHome(this::delete))
@@ -128,13 +128,28 @@ public final class InstanceRoutes implements Routes {
         return ApiResponse.editable(new PlainInstance(instance), instance.writable());
     }
 
+    /// Keeps `disk_only` from a member that would ignore it, and overwrite the configuration.
+    private ApiResponse replaceAnywhere(Request request) {
+        var instance = instances.find(request.project(), request.parameter("name"));
+        if (!instances.isHere(instance) && request.document(RestoreOptions.class).diskOnly()) {
+            instances.requireRelease(
+                    instance, ApiExtensions.countWith("instance_snapshot_disk_only_restore"));
+        }
+        return homes.atHome(this::replace).handle(request);
+    }
+
     private ApiResponse replace(Request request, StoredInstance instance) {
         var restore = request.document(InstanceUpdate.class).restore();
         if (!restore.isEmpty()) {
+            var options = request.document(RestoreOptions.class);
+            if (options.stateful()) {
+                throw new ApiException(400, "Stateful snapshots are not supported by this server");
+            }
             // Strips the instance name, since stock clients send the snapshot to restore as
             // INSTANCE/SNAPSHOT.
             var snapshot = restore.substring(restore.indexOf('/') + 1);
-            return ApiResponse.accepted(snapshots.restoring(instance, snapshot));
+            return ApiResponse.accepted(
+                    snapshots.restoring(instance, snapshot, options.diskOnly()));
         }
         return ApiResponse.accepted(
                 instances.updating(instance, request.edit(InstanceUpdate.class)));
@@ -188,4 +203,7 @@ public final class InstanceRoutes implements Routes {
     /// into its object, where even a null `snapshots` or `state` replaces the member of that name.
     record PlainInstance(
             @JsonUnwrapped @JsonIgnoreProperties({"state", "snapshots"}) Instance instance) {}
+
+    /// The fields of a `PUT` that qualify its `restore`.
+    record RestoreOptions(boolean diskOnly, boolean stateful) {}
 }
