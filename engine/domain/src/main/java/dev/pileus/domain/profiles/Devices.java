@@ -183,10 +183,6 @@ public final class Devices {
         return INTERFACE.matcher(name).matches() && name.length() <= LONGEST_NAME;
     }
 
-    static boolean isRoot(Map<String, String> keys) {
-        return "disk".equals(keys.get("type")) && "/".equals(keys.get("path"));
-    }
-
     private static void checkDisk(Reader reader, Map<String, String> keys) {
         var isRoot = "/".equals(keys.get("path")) && !keys.containsKey("source");
         if ("/".equals(keys.get("path")) && keys.containsKey("source")) {

@@ -21,10 +21,8 @@ import dev.pileus.domain.projects.Projects;
 import dev.pileus.domain.projects.StoredProject;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /// Manages profiles (contract 18). Methods take the request's project and resolve the project that
 /// owns its profiles. Refusals are [ApiException]s. Safe for use by many threads.
@@ -111,7 +109,6 @@ public final class ProfilesService {
                     SnapshotSchedule.checkChange(profile.writable().config(), content.config());
                     VolumeSizes.checkRootChange(profile.devices(), content.devices());
                     devices.check(reader, owner.name(), content.config(), content.devices());
-                    requireRoots(reader, profile, content);
                     requireRoom(reader, owner, name, content);
                     var claims = use.checkChange(reader, profile.id(), content);
                     use.checkRestrictions(owner, content);
@@ -123,25 +120,6 @@ public final class ProfilesService {
                             owner.name());
                 });
         events.publish(event("profile-updated", home, name));
-    }
-
-    /// Rejects changing the type, path or pool of a root disk on which an instance relies.
-    private void requireRoots(Reader reader, StoredProfile profile, ProfileUpdate wanted) {
-        profile.writable()
-                .devices()
-                .forEach((name, keys) -> {
-                    var after = wanted.devices().getOrDefault(name, Map.of());
-                    var same =
-                            Stream.of("type", "path", "pool")
-                                    .allMatch(key -> Objects.equals(keys.get(key), after.get(key)));
-                    if (Devices.isRoot(keys)
-                            && !same
-                            && use.relies(reader, profile.id(), name, keys)) {
-                        throw new ApiException(
-                                400,
-                                "At least one instance relies on this profile's root disk device");
-                    }
-                });
     }
 
     /// Renames a profile.
@@ -255,20 +233,11 @@ public final class ProfilesService {
         /// @param profile its row in `profiles`
         List<String> urls(Reader reader, long profile);
 
-        /// Returns whether an instance that uses the profile has this device with exactly these
-        /// keys.
-        ///
-        /// @param profile its row in `profiles`
-        default boolean relies(
-                Reader reader, long profile, String device, Map<String, String> keys) {
-            return false;
-        }
-
         /// Rejects with 403 what the profile's own project forbids, even if no instance uses it.
         default void checkRestrictions(StoredProject owner, ProfileUpdate wanted) {}
 
-        /// Rejects a profile change that would exceed the limits of its instances or their
-        /// projects.
+        /// Rejects a profile change that would take a root disk from its pool, or exceed the limits
+        /// of the profile's instances or their projects.
         ///
         /// @param profile its row in `profiles`
         /// @return a batch to write with the change, so that concurrent writes cannot use the same

@@ -19,7 +19,6 @@ import dev.pileus.domain.storage.StoragePoolsService.PoolUse;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /// Reports which instances use a profile, pool, network, project or cluster group.
 public final class InstanceReferences implements PoolUse, NetworkUse, ProjectContents {
@@ -117,15 +116,6 @@ public final class InstanceReferences implements PoolUse, NetworkUse, ProjectCon
                                         + " WHERE u.profile_id = ? ORDER BY o.name, i.name",
                                 profile)
                         .list(InstanceReferences::url);
-            }
-
-            @Override
-            public boolean relies(
-                    Reader reader, long profile, String device, Map<String, String> keys) {
-                var users = Set.copyOf(urls(reader, profile));
-                return Instances.all(reader).stream()
-                        .filter(instance -> users.contains(instance.url()))
-                        .anyMatch(instance -> keys.equals(instance.expandedDevices().get(device)));
             }
 
             @Override

@@ -73,10 +73,23 @@ final class ProfileChange {
             roots.add(DiskLimits.Claim.root(instance.name(), expansion.devices()));
             if (ids.contains(profile)) {
                 requirePossible(project, instance, expansion);
+                requireSamePool(instance, expansion);
             }
         });
         ProjectLimits.of(project).check(shares);
         DiskLimits.of(reader, project).checkRoots(roots);
+    }
+
+    /// Rejects the loss of an instance's root disk or a change of its pool, since no files move.
+    private static void requireSamePool(StoredInstance instance, Expansion expansion) {
+        var before = DiskLimits.Claim.root(instance.name(), instance.expandedDevices()).pool();
+        var after = DiskLimits.Claim.root(instance.name(), expansion.devices()).pool();
+        if (!before.isEmpty() && !before.equals(after)) {
+            throw new ApiException(
+                    400,
+                    "At least one instance relies on this profile's root disk device: \"%s\" in project \"%s\" has its files in storage pool \"%s\". Move it, or give it a root disk of its own"
+                            .formatted(instance.name(), instance.project(), before));
+        }
     }
 
     private static void requirePossible(
