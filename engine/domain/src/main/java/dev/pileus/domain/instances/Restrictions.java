@@ -163,7 +163,9 @@ public final class Restrictions {
             if (Flags.isOn(keys.getOrDefault("shift", ""))) {
                 // Rejects `shift`: setuid programs written by the container would belong to the
                 // host's root.
-                throw refused(name, "Shifting the owners of the host's files is forbidden");
+                throw refused(
+                        name,
+                        "Shifting the owners of the host's files is forbidden in any restricted project");
             }
             within(name, Path.of(keys.getOrDefault("source", "")));
         }
@@ -190,7 +192,9 @@ public final class Restrictions {
 
     private void checkNic(String name, Map<String, String> keys) {
         if (keys.containsKey("host_name")) {
-            throw refused(name, "Choosing the names of interfaces on the host is forbidden");
+            throw refused(
+                    name,
+                    "Choosing the names of interfaces on the host is forbidden in any restricted project");
         }
         var network = keys.getOrDefault("network", keys.getOrDefault("parent", ""));
         if (!network.isEmpty()) {

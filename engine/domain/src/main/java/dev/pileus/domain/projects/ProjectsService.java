@@ -162,6 +162,11 @@ public final class ProjectsService {
         var changed =
                 Arrays.stream(Feature.values())
                         .filter(feature -> project.has(feature) != feature.isIn(config))
+                        // As in Incus, zones can be enabled in a project that is in use.
+                        .filter(feature ->
+                                feature != Feature.NETWORK_ZONES
+                                        || project.has(feature)
+                                        || project.isDefault())
                         .findFirst();
         if (changed.isEmpty()) {
             return false;

@@ -89,7 +89,9 @@ class RestrictionsTest {
     void interfacesOnTheHostAreCalledByTheHost() {
         assertRefused(
                 403,
-                text("d", "Choosing the names of interfaces on the host is forbidden"),
+                text(
+                        "d",
+                        "Choosing the names of interfaces on the host is forbidden in any restricted project"),
                 () ->
                         device(
                                 Map.of("type", "nic", "network", "br0", "host_name", "br1"),

@@ -59,6 +59,7 @@ class RootQuotasTest {
         assertThatThrownBy(() -> resize(instance, "7MiB")).hasMessageContaining("Reached maximum");
         assertThatThrownBy(() -> resize(instance, ""))
                 .hasMessageContaining("has no \"size\" config set");
+        assertThatThrownBy(() -> resize(instance, "0")).hasMessageContaining("above 0");
         assertThat(quota(instance)).isEqualTo(6L << 20);
     }
 

@@ -216,6 +216,8 @@ class ProjectsTest {
                 400,
                 "Project feature \"features.profiles\" cannot be disabled on non-empty projects",
                 () -> set("b", "features.profiles", "false"));
+        set("b", "features.networks.zones", "true");
+        assertThat(projects.get("b").usedBy()).contains("/1.0/profiles/mine?project=b");
         assertRefused(400, "Only empty projects can be removed", () -> projects.delete("b"));
         assertRefused(400, "Only empty projects can be renamed", () -> projects.rename("b", "c"));
         profiles.delete("b", "mine");

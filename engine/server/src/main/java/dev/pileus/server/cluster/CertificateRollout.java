@@ -109,7 +109,7 @@ public final class CertificateRollout {
         if (!members.isOnline(member) || !(isHere(member) || client.answers(member))) {
             throw new ApiException(
                     400,
-                    "Cannot update cluster certificate with a new private key while member \"%s\" is offline"
+                    "Cannot update cluster certificate while member \"%s\" is offline, even with the same private key, since members pin the whole certificate: start or remove that member first"
                             .formatted(member.name()));
         }
     }

@@ -98,7 +98,8 @@ class ClusterSettingsIT {
         };
         cluster.stopDaemon("m2");
         try {
-            assertThatThrownBy(() -> cluster.client(update)).hasMessageContaining("is offline");
+            assertThatThrownBy(() -> cluster.client(update))
+                    .hasMessageContaining("is offline, even with the same private key");
             assertThat(warnings("Unable to update cluster certificate")).isEqualTo("m1 new");
         } finally {
             cluster.startDaemon("m2");

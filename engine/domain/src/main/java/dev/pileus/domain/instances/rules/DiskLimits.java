@@ -151,10 +151,12 @@ public final class DiskLimits {
     private long bytes(Claim claim) {
         var bytes = Sizes.parse(claim.size()).orElse(0);
         if (bytes == 0) {
+            var reason =
+                    claim.size().isEmpty()
+                            ? "has no \"size\" config set"
+                            : "needs a \"size\" above 0, since 0 means no limit";
             throw new ApiException(
-                    400,
-                    "%s in project \"%s\" has no \"size\" config set"
-                            .formatted(claim.what(), project.name()));
+                    400, "%s in project \"%s\" %s".formatted(claim.what(), project.name(), reason));
         }
         return bytes;
     }
