@@ -152,7 +152,9 @@ public final class CustomVolumeRefresh {
 
     private void requireUnused(StoredVolume volume) {
         if (!database.readLatest(reader -> VolumeUses.instances(reader, volume)).isEmpty()) {
-            throw new ApiException(400, "Cannot refresh a custom volume that instances use");
+            throw new ApiException(
+                    400,
+                    "Cannot refresh a custom volume that instances use: detach it first, also from stopped instances");
         }
     }
 

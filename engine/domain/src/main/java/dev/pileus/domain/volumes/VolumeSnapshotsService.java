@@ -279,7 +279,9 @@ public final class VolumeSnapshotsService {
 
     private void requireNoInstance(StoredVolume volume) {
         if (!database.readLatest(reader -> VolumeUses.instances(reader, volume)).isEmpty()) {
-            throw new ApiException(400, "Cannot restore a custom volume that instances use");
+            throw new ApiException(
+                    400,
+                    "Cannot restore a custom volume that instances use: detach it first, also from stopped instances");
         }
     }
 

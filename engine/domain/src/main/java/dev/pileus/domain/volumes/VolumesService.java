@@ -295,7 +295,9 @@ public final class VolumesService {
     static StoredVolume unused(Reader reader, StoredVolume which) {
         var volume = again(reader, which);
         if (!VolumeUses.urls(reader, volume).isEmpty()) {
-            throw new ApiException(400, "The storage volume is still in use");
+            throw new ApiException(
+                    400,
+                    "The storage volume is still in use: detach it first, also from stopped instances and profiles");
         }
         return volume;
     }

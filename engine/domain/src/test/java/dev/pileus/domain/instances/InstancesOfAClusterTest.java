@@ -100,7 +100,7 @@ class InstancesOfAClusterTest {
                 Batch.builder().run("UPDATE nodes SET state = 2 WHERE name = 'm2'").build());
         assertRefused(
                 403,
-                "The cluster member that would make it is evacuated",
+                "The cluster member that has the files of the copy or import is evacuated: restore it first",
                 () -> server.creation.place("default", TestServer.copy("d", "a"), "m1"));
     }
 

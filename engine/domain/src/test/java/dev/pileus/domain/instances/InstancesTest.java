@@ -255,7 +255,7 @@ class InstancesTest {
         devices.put("v", Map.of("type", "disk", "pool", "local", "source", "v", "path", "/v"));
         assertRefused(
                 400,
-                "No member has all storage volumes of the instance",
+                "No online member has all storage volumes of the instance",
                 () -> server.create(TestServer.wanted("c1", Map.of(), devices)));
     }
 

@@ -51,7 +51,9 @@ class CustomVolumeRefreshTest {
     void leavesAVolumeThatAnInstanceUses() {
         use();
 
-        assertThatThrownBy(() -> refresh(false)).hasMessageContaining("that instances use");
+        assertThatThrownBy(() -> refresh(false))
+                .hasMessageContaining(
+                        "that instances use: detach it first, also from stopped instances");
         assertHolds("v", "precious", "precious", "daily", "own");
     }
 

@@ -196,7 +196,10 @@ class SharedPoolsTest {
 
         assertThat(cluster.fs.writers(DATA)).containsExactly("m2", "m3");
         assertThat(m1.volumes.show(volume).usedBy()).hasSize(2);
-        assertRefused(400, "The storage volume is still in use", () -> m1.volumes.delete(volume));
+        assertRefused(
+                400,
+                "The storage volume is still in use: detach it first, also from stopped instances and profiles",
+                () -> m1.volumes.delete(volume));
     }
 
     @Test

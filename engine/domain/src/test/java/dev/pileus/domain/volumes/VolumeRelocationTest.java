@@ -83,7 +83,8 @@ class VolumeRelocationTest {
                 };
         var wanted = new VolumePost("x", "p2", "", false);
         assertThat(m1.end(m1.relocation.move("default", volume, wanted)).err())
-                .isEqualTo("The storage volume is still in use");
+                .isEqualTo(
+                        "The storage volume is still in use: detach it first, also from stopped instances and profiles");
         assertThat(m1.path(volume).resolve("f")).hasContent("one");
         assertThat(m1.volumes.list("p2", "default", "")).isEmpty();
         assertThat(m1.path("p2", "default", "x")).doesNotExist();

@@ -245,9 +245,14 @@ class VolumesTest {
         var volume = m1.creation.create("p1", "default", empty("v"));
         cluster.attach();
         assertThat(m1.volumes.show(volume).usedBy()).containsExactly("/1.0/profiles/default");
-        assertRefused(400, "The storage volume is still in use", () -> m1.volumes.delete(volume));
         assertRefused(
-                400, "The storage volume is still in use", () -> m1.volumes.rename(volume, "w"));
+                400,
+                "The storage volume is still in use: detach it first, also from stopped instances and profiles",
+                () -> m1.volumes.delete(volume));
+        assertRefused(
+                400,
+                "The storage volume is still in use: detach it first, also from stopped instances and profiles",
+                () -> m1.volumes.rename(volume, "w"));
         assertThat(m1.path(volume)).exists();
     }
 

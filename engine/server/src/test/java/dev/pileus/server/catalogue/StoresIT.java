@@ -161,7 +161,12 @@ class StoresIT {
                 "source=v",
                 "path=/v");
         client.refuses(
-                "The storage volume is still in use", "storage", "volume", "delete", "p1", "v");
+                "The storage volume is still in use: detach it first, also from stopped instances and profiles",
+                "storage",
+                "volume",
+                "delete",
+                "p1",
+                "v");
         client.run("profile", "device", "remove", "default", "d");
         client.run("storage", "volume", "delete", "p1", "v");
         client.run("storage", "volume", "delete", "p1", "x");

@@ -177,7 +177,7 @@ public final class InstanceReservation {
                     var without = DeviceChecks.membersWithout(reader, project, expansion.devices());
                     if (!without.isEmpty() && without.containsAll(online)) {
                         throw new ApiException(
-                                400, "No member has all storage volumes of the instance");
+                                400, "No online member has all storage volumes of the instance");
                     }
                     var wished =
                             filesHere
@@ -201,7 +201,8 @@ public final class InstanceReservation {
                                     .orElse(filesHere ? here.id() : home.id());
                     if (!MembersReader.isAtWork(reader, maker)) {
                         throw new ApiException(
-                                403, "The cluster member that would make it is evacuated");
+                                403,
+                                "The cluster member that has the files of the copy or import is evacuated: restore it first");
                     }
                     return new Decision<>(
                             Batch.builder()
