@@ -12,6 +12,7 @@ import dev.pileus.domain.instances.lifecycle.internal.Autostart;
 import dev.pileus.domain.networks.FanService;
 import dev.pileus.domain.networks.NetworkHost;
 import dev.pileus.domain.networks.internal.NetworkWarnings;
+import dev.pileus.domain.quotas.internal.SizeWarnings;
 import dev.pileus.domain.schedules.SnapshotScheduler;
 import dev.pileus.domain.volumes.VolumeRecovery;
 import dev.pileus.domain.volumes.internal.UnknownDataWarnings;
@@ -148,6 +149,12 @@ final class InstanceTasks implements AutoCloseable {
     /// Updates the warnings about confinement, at once and then every minute.
     void schedule(ConfinementWarnings warnings) {
         begin(tidying, List.of(warnings::reconcile, () -> everyAlone(TIDY, warnings::reconcile)));
+    }
+
+    /// Updates the warnings about sizes, after changes of disks and every minute.
+    void schedule(SizeWarnings warnings) {
+        var reporter = reporter("size-warnings", warnings::reconcile);
+        changes.add(database.watch(TableListener.of(SizeWarnings.TABLES, reporter::ask)));
     }
 
     /// Polls the snapshot schedules, several times a minute.

@@ -43,6 +43,7 @@ import dev.pileus.domain.networks.internal.NetworkWarnings;
 import dev.pileus.domain.peers.MessageHandlers;
 import dev.pileus.domain.peers.Peers;
 import dev.pileus.domain.placement.PlacementService;
+import dev.pileus.domain.quotas.internal.SizeWarnings;
 import dev.pileus.domain.schedules.ScheduledObjects;
 import dev.pileus.domain.schedules.SnapshotScheduler;
 import dev.pileus.domain.scriptlets.LiveClusterData;
@@ -94,6 +95,7 @@ final class InstanceWiring implements AutoCloseable {
     private final ConfinementWarnings confinement;
     private final UnknownDataWarnings unknownData;
     private final NetworkWarnings networkWarnings;
+    private final SizeWarnings sizeWarnings;
     private final InstanceAccessWiring access;
 
     /// Creates the instance services.
@@ -125,6 +127,7 @@ final class InstanceWiring implements AutoCloseable {
                         VolumeCustody.Activity.of(containers, work));
         networks = definitions.networkHost();
         networkWarnings = definitions.networkWarnings();
+        sizeWarnings = new SizeWarnings(base.global, base.here, definitions.warnings());
         removal = new InstanceRemoval(base.global, containers, volumes, base.events, work);
         confinement =
                 new ConfinementWarnings(
@@ -342,6 +345,7 @@ final class InstanceWiring implements AutoCloseable {
                                 storage.snapshots),
                         base.operations));
         tasks.schedule(confinement);
+        tasks.schedule(sizeWarnings);
         return tasks;
     }
 

@@ -22,6 +22,13 @@ public final class VolumeSizes {
                 .orElseThrow(() -> new ApiException(400, "Invalid size \"%s\"".formatted(text)));
     }
 
+    /// Rejects with 400 a size that is neither empty nor valid.
+    public static void requireValid(String size) {
+        if (!size.isEmpty()) {
+            var _ = bytes(size);
+        }
+    }
+
     /// Checks the size among the keys of a volume or pool.
     ///
     /// @param before the stored keys; empty on creation

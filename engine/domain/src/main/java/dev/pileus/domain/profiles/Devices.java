@@ -6,11 +6,11 @@ import dev.pileus.domain.Urls;
 import dev.pileus.domain.networks.NicAddresses;
 import dev.pileus.domain.options.Options;
 import dev.pileus.domain.options.ValueRule;
+import dev.pileus.domain.options.VolumeSizes;
 import dev.pileus.domain.options.internal.UnsupportedKeys;
 import dev.pileus.domain.profiles.internal.MountTargets;
 import dev.pileus.domain.profiles.internal.UnixDevice;
 import dev.pileus.domain.proxies.ProxyDevice;
-import dev.pileus.domain.storage.PoolDefaults;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -226,7 +226,7 @@ public final class Devices {
             if (!isRoot) {
                 throw new ApiException(400, "Only the root disk may have a size quota");
             }
-            PoolDefaults.of(reader, pool).checkSize(keys.getOrDefault("size", ""));
+            VolumeSizes.requireValid(keys.getOrDefault("size", ""));
         }
         if (keys.containsKey("pool") && keys.getOrDefault("source", "").startsWith("/")) {
             throw new ApiException(400, "Storage volumes cannot be specified as absolute paths");

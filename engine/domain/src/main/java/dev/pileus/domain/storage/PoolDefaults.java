@@ -1,6 +1,5 @@
 package dev.pileus.domain.storage;
 
-import dev.pileus.api.ApiException;
 import dev.pileus.base.internal.Sizes;
 import dev.pileus.database.Reader;
 import dev.pileus.domain.config.Expiry;
@@ -11,7 +10,6 @@ import dev.pileus.domain.options.Options;
 import dev.pileus.domain.options.SnapshotPattern;
 import dev.pileus.domain.options.SnapshotSchedule;
 import dev.pileus.domain.options.ValueRule;
-import dev.pileus.domain.options.VolumeSizes;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -64,18 +62,5 @@ public record PoolDefaults(String pool, String driver, Map<String, String> keys)
     /// set.
     public long size() {
         return Sizes.parse(keys.getOrDefault("size", "")).orElse(0);
-    }
-
-    /// Checks that a volume in the pool can be limited to a size.
-    ///
-    /// @param size empty for no limit
-    /// @throws ApiException 400 if the size is malformed or the pool has no quotas
-    public void checkSize(String size) {
-        if (!size.isEmpty() && VolumeSizes.bytes(size) > 0 && !hasQuotas()) {
-            throw new ApiException(
-                    400,
-                    "Storage pool \"%s\" cannot limit the size of a volume: driver \"%s\" has no quotas"
-                            .formatted(pool, driver));
-        }
     }
 }

@@ -70,8 +70,7 @@ final class PoolKind implements DefinitionKind {
             throw new ApiException(400, "No driver provided");
         }
         PoolOptions.check(wanted.type(), driver(wanted.type()).keys(), wanted.config());
-        PoolDefaults.of(wanted.name(), wanted.type(), wanted.config())
-                .checkSize(wanted.config().getOrDefault("volume.size", ""));
+        VolumeSizes.requireValid(wanted.config().getOrDefault("volume.size", ""));
     }
 
     /// Returns the member-specific keys among the pool keys that a joining member supplies. Like

@@ -318,8 +318,11 @@ public final class PoolVolume {
         driver.fence(name, Long.toString(member), confirm);
     }
 
+    /// Changes the quota; does nothing in a pool without quotas.
     public void resize(long bytes) {
-        driver.resize(name, bytes);
+        if (has(PoolFeature.QUOTAS)) {
+            driver.resize(name, bytes);
+        }
     }
 
     public Usage usage(String snapshot) {

@@ -11,6 +11,7 @@ import dev.pileus.domain.options.Options;
 import dev.pileus.domain.options.SnapshotPattern;
 import dev.pileus.domain.options.SnapshotSchedule;
 import dev.pileus.domain.options.ValueRule;
+import dev.pileus.domain.options.VolumeSizes;
 import dev.pileus.domain.options.internal.UnsupportedKeys;
 import dev.pileus.domain.projects.Projects;
 import dev.pileus.domain.storage.PoolDefaults;
@@ -35,8 +36,7 @@ final class VolumeRules {
 
     private VolumeRules() {}
 
-    /// Checks a size that is new or has changed against the pool and the project's limits. A volume
-    /// may keep the size that it was copied with in a pool without quotas.
+    /// Validates a size that is new or has changed, and checks the project's limits.
     ///
     /// @param before the keys that the volume, or the source of the copy, has had
     /// @param replaced the row ID whose size no longer counts; 0 for none
@@ -45,7 +45,7 @@ final class VolumeRules {
             Reader reader, Map<String, String> before, StoredVolume volume, long replaced) {
         var size = volume.config().getOrDefault("size", "");
         if (!size.equals(before.get("size"))) {
-            PoolDefaults.of(reader, volume.pool()).checkSize(size);
+            VolumeSizes.requireValid(size);
         }
         return DiskLimits.of(reader, Projects.known(reader, volume.project()))
                 .checkVolume(replaced, volume.name(), volume.pool(), size);

@@ -12,6 +12,7 @@ public enum WarningType {
     SETTING_IGNORED("Configuration key has no effect", Severity.LOW),
     NETWORK_UNAVAILABLE("Network unavailable", Severity.HIGH),
     NETWORK_KEY_IGNORED("Network key has no effect", Severity.MODERATE),
+    SIZE_IGNORED("Disk size is not enforced", Severity.MODERATE),
     APPARMOR_DISABLED("AppArmor support has been disabled", Severity.LOW),
     SECCOMP_MISSING("Seccomp policy is missing", Severity.MODERATE),
     INSTANCE_UNCONFINED("Instance is not confined by AppArmor", Severity.MODERATE),

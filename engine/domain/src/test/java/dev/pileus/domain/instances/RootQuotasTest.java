@@ -4,9 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.database.Batch;
+import dev.pileus.domain.quotas.internal.SizeWarnings;
 import dev.pileus.domain.storage.VolumeDriver;
+import dev.pileus.domain.warnings.WarningType;
+import dev.pileus.domain.warnings.WarningsService;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -61,6 +66,25 @@ class RootQuotasTest {
                 .hasMessageContaining("has no \"size\" config set");
         assertThatThrownBy(() -> resize(instance, "0")).hasMessageContaining("above 0");
         assertThat(quota(instance)).isEqualTo(6L << 20);
+    }
+
+    @Test
+    void warnsOfASizeOnlyWhileItsPoolCannotEnforceIt() {
+        var warnings =
+                new WarningsService(server.database, server.clock, UUID::randomUUID, server.events);
+        var sizes = new SizeWarnings(server.database, server.here, warnings);
+        var root = new TreeMap<>(TestServer.ROOT.getOrDefault("root", Map.of()));
+        root.put("size", "200MiB");
+        create("enforced", "200MiB");
+        var instance = server.create(TestServer.wanted("c1", Map.of(), Map.of("root", root)));
+        sizes.reconcile();
+        assertThat(warnings.list())
+                .singleElement()
+                .matches(warning -> warning.lastMessage().endsWith(": instance default/c1"));
+
+        server.instances.update(instance, now -> now.withDevices(TestServer.ROOT));
+        sizes.reconcile();
+        assertThat(warnings.unresolved(WarningType.SIZE_IGNORED)).isEmpty();
     }
 
     @Test

@@ -232,7 +232,7 @@ class ProfilesTest {
                 "type=nic,nictype=p2p,ipv4.address=10.0.0.2|Device option \"ipv4.address\" needs a managed network",
                 "type=nic,network=br0,mtu=big|Invalid value for device option \"mtu\": \"big\"",
                 "type=disk,path=a,source=/b|The path must be absolute: a relative one is not supported by this server",
-                "type=disk,path=/,pool=local,size=10GiB|Storage pool \"local\" cannot limit the size of a volume: driver \"dir\" has no quotas",
+                "type=disk,path=/,pool=local,size=big|Invalid size \"big\"",
                 "type=disk,path=/a,pool=nope,source=v|Failed to get storage pool \"nope\": Storage pool not found",
                 "type=disk,path=/proc/x,source=/b|The kernel has its own files there: paths in /proc and /sys are not supported by this server",
                 "type=nic,network=br0,hwaddr=01:00:5e:00:00:01|Hardware addresses of groups are not for an interface",

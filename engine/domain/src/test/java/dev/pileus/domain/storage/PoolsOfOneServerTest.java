@@ -158,7 +158,7 @@ class PoolsOfOneServerTest {
             delimiter = '|',
             value = {
                 "size|5GB|Invalid option \"size\"",
-                "volume.size|5GB|Storage pool \"p\" cannot limit the size of a volume: driver \"dir\" has no quotas",
+                "volume.size|99EiB|Invalid size \"99EiB\"",
                 "rsync.limit|5MB|Invalid option \"rsync.limit\"",
                 "volume.initial.uid|5|Invalid value for option \"volume.initial.uid\": the key is not supported by this server",
                 "rsync.bwlimit|5MB|Invalid value for option \"rsync.bwlimit\": the key is not supported by this server"

@@ -146,12 +146,12 @@ class VolumeCopiesTest {
         var source = new NewVolume.Source("copy", "v", "p1", "m1", "", false, false);
         assertRefused(
                 400,
-                "Storage pool \"p1\" cannot limit the size of a volume: driver \"dir\" has no quotas",
+                "Invalid size \"99EiB\"",
                 () ->
                         m1.copying.copy(
                                 "p1",
                                 "default",
-                                wanted("w", "custom", "", Map.of("size", "1GiB"), source)));
+                                wanted("w", "custom", "", Map.of("size", "99EiB"), source)));
         assertThat(m1.volumes.list("p1", "default", "")).hasSize(1);
     }
 

@@ -139,8 +139,8 @@ class VolumesTest {
                 () -> create(wanted("v", "custom", "", Map.of("a", "b"), null)));
         assertRefused(
                 400,
-                "Storage pool \"p1\" cannot limit the size of a volume: driver \"dir\" has no quotas",
-                () -> create(wanted("v", "custom", "", Map.of("size", "1GiB"), null)));
+                "Invalid size \"99EiB\"",
+                () -> create(wanted("v", "custom", "", Map.of("size", "99EiB"), null)));
         assertRefused(
                 404,
                 "Storage pool not found",

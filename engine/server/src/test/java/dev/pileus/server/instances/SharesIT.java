@@ -1,6 +1,7 @@
 package dev.pileus.server.instances;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.pileus.testkit.RealContainers;
 import dev.pileus.testkit.StockClients;
@@ -49,6 +50,20 @@ class SharesIT {
                 "pool=elsewhere");
         server.incus("start", "c1");
         server.incus("delete", "c1", "--force");
+    }
+
+    @Test
+    void aDirPoolTakesSizesWithAWarning() {
+        server.incus("launch", "busybox", "sized", "-q", "-d", "root,size=200MiB");
+        server.incus("config", "device", "set", "sized", "root", "size=300MiB");
+        server.incus("copy", "sized", "twin");
+        server.incus("storage", "volume", "create", "default", "sized", "size=10MiB");
+        await().untilAsserted(() ->
+                assertThat(server.incus("query", "/1.0/warnings?recursion=1"))
+                        .contains(
+                                "instance default/sized, instance default/twin, volume default/sized"));
+        server.incus("delete", "sized", "twin", "--force");
+        server.incus("storage", "volume", "delete", "default", "sized");
     }
 
     @Test

@@ -53,7 +53,12 @@ class ImageVolumesTest {
     @BeforeEach
     void start() {
         server = TestServer.first(folder, "m1", "m2");
-        var features = Set.of(PoolFeature.INSTANCES, PoolFeature.COPY_ON_WRITE, PoolFeature.SHARED);
+        var features =
+                Set.of(
+                        PoolFeature.INSTANCES,
+                        PoolFeature.COPY_ON_WRITE,
+                        PoolFeature.SHARED,
+                        PoolFeature.QUOTAS);
         pool =
                 new PlainVolumes(folder.resolve("shared"), new PlainFolders(), features) {
                     @Override
