@@ -193,6 +193,7 @@ public final class Daemon implements AutoCloseable {
                                 backups,
                                 mesh,
                                 trust));
+        gate.whenOpen(definitions.networkHost()::start);
         started(base.http)
                 .serve(
                         GatedRoutes.of(table, gate),
@@ -251,7 +252,10 @@ public final class Daemon implements AutoCloseable {
         routes.add(new MetadataRoutes());
         routes.add(new CertificateRoutes(base.certificates, admission));
         routes.add(new EventRoutes(base.events, trust::isStill));
-        routes.add(new InternalRoutes(shutdown));
+        // A spare that cannot reach the database has no networks to wait for.
+        routes.add(
+                new InternalRoutes(
+                        shutdown, () -> !gate.isOpen() || definitions.networkHost().hasStarted()));
         routes.add(new SqlRoutes(base.global, base.local));
         var purge = definitions.purge(instances.instances, storage);
         purge.answer(handlers);

@@ -3,6 +3,7 @@ package dev.pileus.domain.networks;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Network;
 import dev.pileus.api.Network.NetworkLease;
+import dev.pileus.database.DatabaseException;
 import dev.pileus.domain.definitions.Definition.DefinitionStage;
 import dev.pileus.domain.peers.Message;
 import java.time.Duration;
@@ -40,6 +41,8 @@ public final class NetworkHost implements NicNetworks {
 
     /// Whether the networks were removed for a shutdown, and must stay down.
     private boolean released;
+
+    private volatile boolean started;
 
     /// The last error from applying each network to the host, by network name, so that it is logged
     /// only once.
@@ -120,6 +123,39 @@ public final class NetworkHost implements NicNetworks {
 
     private static boolean isCreated(Network network) {
         return network.status().equals(DefinitionStage.CREATED.status());
+    }
+
+    /// Brings up the networks that the host lacks when the daemon starts. Changes and removes none,
+    /// since this member's replica may be behind; [#follow] does that later, and reports failures.
+    public synchronized void start() {
+        try {
+            if (!released && setup.isImmediate()) {
+                setup.exclusively(() -> setup.drivers().forEach(this::start));
+            }
+        } catch (DatabaseException e) {
+            LOG.info("Brings the networks up later: {}", e.getMessage());
+        } finally {
+            started = true;
+        }
+    }
+
+    private void start(NetworkDriver driver) {
+        for (var network : networks.allHere(driver.type())) {
+            try {
+                if (isCreated(network) && !driver.isActive(network.name())) {
+                    bringUp(network);
+                    setup.forward(network);
+                }
+            } catch (RuntimeException e) {
+                // Catches every failure, since one network must not keep the daemon from starting.
+                LOG.info("Network {} is not up yet: {}", network.name(), e.getMessage());
+            }
+        }
+    }
+
+    /// Returns whether [#start] has tried to bring up the networks.
+    public boolean hasStarted() {
+        return started;
     }
 
     /// Reconciles the host with the networks, and removes those that were deleted.

@@ -54,6 +54,31 @@ class NetworkHostTest extends NetworksFixture {
     }
 
     @Test
+    void theStartAddsMissingBridgesAndTouchesNoOthers() {
+        var networks = standalone();
+        create(networks, "br0", Map.of());
+        create(networks, "br1", Map.of());
+        bridges.tearDown("br0");
+        var newer = new LocalNetwork("br1", Map.of("bridge.mtu", "1400"));
+        bridges.bringUp(newer);
+        bridges.bringUp(new LocalNetwork("br2", Map.of()));
+        host(networks, List.of()).start();
+        assertThat(bridges.up).containsOnlyKeys("br0", "br1", "br2").containsEntry("br1", newer);
+    }
+
+    @Test
+    void aBrokenBridgeDoesNotHoldUpTheStart() {
+        var networks = standalone();
+        create(networks, "br0", Map.of());
+        bridges.tearDown("br0");
+        bridges.broken = true;
+        var host = host(networks, List.of());
+        assertThat(host.hasStarted()).isFalse();
+        host.start();
+        assertThat(host.hasStarted()).isTrue();
+    }
+
+    @Test
     void membersOnOneHostWaitForAnInstance() {
         var networks = cluster();
         networks.define(HERE, "m1", network(Map.of()));

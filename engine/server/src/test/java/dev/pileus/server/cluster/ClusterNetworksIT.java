@@ -64,6 +64,7 @@ class ClusterNetworksIT {
         anExternalInterfaceJoinsABridgeToTheLan();
         forwardsReachAContainer();
         leasesEndWithTheirInstance();
+        aMemberIsReadyOnlyWithItsBridge();
         nothingIsLeft();
     }
 
@@ -230,6 +231,14 @@ class ClusterNetworksIT {
         incus("delete c1 c2 c3 --force");
         eventually(() ->
                 assertThat(on("m3", "cat " + file("m3", "leases"))).doesNotContainPattern(NAME_C2));
+    }
+
+    private void aMemberIsReadyOnlyWithItsBridge() {
+        cluster.stopDaemon("m3");
+        on("m3", "ip link delete br0");
+        cluster.startDaemon("m3");
+        assertThat(on("m3", "ip address show br0")).contains("10.77.0.1/24");
+        cluster.awaitOnline();
     }
 
     private void nothingIsLeft() {

@@ -7,7 +7,6 @@ import dev.pileus.testkit.Command;
 import dev.pileus.testkit.RealContainers;
 import dev.pileus.testkit.StockClients;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -36,7 +35,7 @@ class BridgesIT {
             assertThat(Command.of("ip", "address", "show", BRIDGE).output())
                     .contains("10.211.13.1/24");
             server.member.restartWithHost();
-            await().atMost(TIMEOUT).until(() -> Files.exists(LINK));
+            assertThat(LINK).exists();
 
             server.incus("init", "busybox", "c1", "-q");
             server.incus(
