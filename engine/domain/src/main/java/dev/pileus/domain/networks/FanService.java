@@ -99,7 +99,7 @@ public final class FanService {
     private void reload() {
         published.clear();
         fans =
-                networks.allHere(NetworkKind.BRIDGE).stream()
+                networks.allHere(NetworkKind.BRIDGE, Set.of()).stream()
                         .filter(FanService::isCreatedFan)
                         .map(LocalNetwork::of)
                         .toList();

@@ -140,7 +140,7 @@ public final class NetworkHost implements NicNetworks {
     }
 
     private void start(NetworkDriver driver) {
-        for (var network : networks.allHere(driver.type())) {
+        for (var network : networks.allHere(driver.type(), Set.of())) {
             try {
                 if (isCreated(network) && !driver.isActive(network.name())) {
                     bringUp(network);
@@ -184,7 +184,7 @@ public final class NetworkHost implements NicNetworks {
     public List<Condition> conditions() {
         var conditions = new ArrayList<Condition>();
         for (var driver : setup.drivers()) {
-            for (var network : networks.allHere(driver.type())) {
+            for (var network : networks.allHere(driver.type(), Set.of())) {
                 var ignored = new TreeMap<>(network.config());
                 ignored.entrySet().removeIf(key -> !driver.ignores(key.getKey(), key.getValue()));
                 conditions.add(
@@ -209,7 +209,7 @@ public final class NetworkHost implements NicNetworks {
             // Lists the host's active networks before reading the database, so that a network
             // created meanwhile is not torn down.
             var active = driver.active();
-            var all = networks.allHere(driver.type());
+            var all = networks.allHere(driver.type(), active);
             active.stream().filter(name -> isMissing(name, all)).forEach(driver::tearDown);
             for (var network : all) {
                 deleted.remove(network.name());

@@ -56,9 +56,9 @@ final class NetworkViews {
     }
 
     /// Returns a managed network as configured on one member, without `used_by`, which is expensive
-    /// to compute. Reports the member's status if the cluster-wide status is Created, and otherwise
-    /// the cluster-wide one, so a network that is being deleted does not count as created.
-    static Network brief(Scope scope, Definition network, DefinitionPart part) {
+    /// to compute. Reports the member's status if the network is up there or Created cluster-wide.
+    /// Otherwise reports the cluster-wide one, so that a network that is being deleted stays down.
+    static Network brief(Scope scope, Definition network, DefinitionPart part, boolean isUp) {
         return new Network(
                 network.config(part),
                 network.description(),
@@ -66,7 +66,9 @@ final class NetworkViews {
                 network.type(),
                 List.of(),
                 true,
-                (network.stage() == DefinitionStage.CREATED ? part.stage() : network.stage())
+                (isUp || network.stage() == DefinitionStage.CREATED
+                                ? part.stage()
+                                : network.stage())
                         .status(),
                 network.locations(),
                 scope.projectName());

@@ -31,6 +31,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
@@ -171,14 +172,18 @@ public final class NetworksService {
 
     /// Returns the managed networks of one type in all projects, with this member's keys and
     /// status, and without `used_by`.
-    List<Network> allHere(String type) {
+    ///
+    /// @param active the networks that count as created here even if they have failed elsewhere
+    List<Network> allHere(String type, Set<String> active) {
         return database.read(reader -> {
             var all = new ArrayList<Network>();
             for (var scope : scopes(reader)) {
                 for (var network : networks.all(reader, scope)) {
+                    var isUp = active.contains(network.name());
                     network.on(self.id())
                             .filter(part -> network.type().equals(type))
-                            .ifPresent(part -> all.add(NetworkViews.brief(scope, network, part)));
+                            .ifPresent(part ->
+                                    all.add(NetworkViews.brief(scope, network, part, isUp)));
                 }
             }
             return all;

@@ -2,6 +2,7 @@ package dev.pileus.domain.networks;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.database.Batch;
 import dev.pileus.domain.peers.NoPeers;
@@ -76,6 +77,22 @@ class NetworkHostTest extends NetworksFixture {
         assertThat(host.hasStarted()).isFalse();
         host.start();
         assertThat(host.hasStarted()).isTrue();
+    }
+
+    @Test
+    void aMemberThatHasTheBridgeAppliesItsKeyWhileTheNetworkIsErrored() {
+        var networks = cluster();
+        var ports = "bridge.external_interfaces";
+        networks.define(HERE, "m1", network(Map.of()));
+        networks.define(HERE, "m2", network(Map.of(ports, "eth0")));
+        assertThatThrownBy(() -> networks.create(HERE, network(Map.of())))
+                .hasMessageContaining("Errored");
+        bridges.bringUp(new LocalNetwork("nn", Map.of()));
+
+        networks.updateOn(HERE, "nn", "m1", set(ports, "eth1"));
+        host(networks, List.of()).follow();
+
+        assertThat(requireNonNull(bridges.up.get("nn")).setting(ports)).isEqualTo("eth1");
     }
 
     @Test

@@ -62,6 +62,7 @@ class ClusterNetworksIT {
         macvlanSpansMembers();
         aPhysicalCardGoesToOneContainerAndComesBack();
         anExternalInterfaceJoinsABridgeToTheLan();
+        aMembersKeyAppliesWhileTheNetworkIsErrored();
         forwardsReachAContainer();
         leasesEndWithTheirInstance();
         aMemberIsReadyOnlyWithItsBridge();
@@ -154,6 +155,16 @@ class ClusterNetworksIT {
         pingsOverTheLan("c2");
         incus("network unset br0 bridge.external_interfaces --target m2");
         eventually(() -> assertThat(on("m2", "ip link show spare2")).doesNotContain("master"));
+    }
+
+    private void aMembersKeyAppliesWhileTheNetworkIsErrored() {
+        incus("network create half --target m1");
+        incus("network create half --target m2");
+        incus("network create half bridge.external_interfaces=nope --target m3");
+        refused("Errored", "network create half ipv4.address=none ipv6.address=none");
+        incus("network set half bridge.external_interfaces=spare2 --target m2");
+        eventually(() -> assertThat(on("m2", "ip link show spare2")).contains("master half"));
+        incus("network delete half");
     }
 
     private void forwardsReachAContainer() {
