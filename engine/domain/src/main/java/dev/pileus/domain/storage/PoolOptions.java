@@ -37,6 +37,9 @@ final class PoolOptions {
                     "(user|volume|rsync)\\..+|.+\\.mount_options|ceph\\.(user\\.name|rbd\\..+)|cephfs\\.user\\.name"
                             + "|zfs\\.(export|clone_copy)");
 
+    private static final String BANDWIDTH_ADVICE =
+            "0 (no limit), and shape the traffic between members on the hosts, for example with tc";
+
     private PoolOptions() {}
 
     /// Rejects a change of a created pool's member-specific keys, except that its size may grow.
@@ -109,6 +112,13 @@ final class PoolOptions {
     }
 
     private static Optional<ValueRule> unsupported(String driver, String key) {
+        if (key.startsWith("rsync.")) {
+            // Incus accepts these keys for every driver, but documents them only for `dir`.
+            var rule = UnsupportedKeys.rule("storage_dir", key);
+            return key.equals("rsync.bwlimit")
+                    ? rule.map(found -> found.lacking(".+", BANDWIDTH_ADVICE))
+                    : rule;
+        }
         return key.startsWith("volume.")
                 ? UnsupportedKeys.rule("volume", key.substring("volume.".length()))
                 : UnsupportedKeys.rule("storage_" + driver, key);

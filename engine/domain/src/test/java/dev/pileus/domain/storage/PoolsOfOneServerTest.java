@@ -161,7 +161,7 @@ class PoolsOfOneServerTest {
                 "volume.size|99EiB|Invalid size \"99EiB\"",
                 "rsync.limit|5MB|Invalid option \"rsync.limit\"",
                 "volume.initial.uid|5|Invalid value for option \"volume.initial.uid\": the key is not supported by this server",
-                "rsync.bwlimit|5MB|Invalid value for option \"rsync.bwlimit\": the key is not supported by this server"
+                "rsync.bwlimit|5MB|Invalid value for option \"rsync.bwlimit\": \"5MB\" is not supported by this server: use 0 (no limit), and shape the traffic between members on the hosts, for example with tc"
             })
     void refusesKeysAndValues(String key, String value, String text) {
         assertRefused(

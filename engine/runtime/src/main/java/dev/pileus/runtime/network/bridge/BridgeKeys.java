@@ -26,6 +26,12 @@ final class BridgeKeys {
 
     private static final String DOMAIN = "(?=.{1,253}$)[\\w-]{1,63}(\\.[\\w-]{1,63})*\\.?";
 
+    private static final ValueRule PORT =
+            NetworkKeys.interfaceName()
+                    .lacking(
+                            "[^/]+/[^/]+/\\d+",
+                            "the name of a VLAN interface that you have created on the host");
+
     /// The keys for which earlier releases stored values that they could not apply.
     private static final Set<String> ONCE_UNCHECKED =
             Set.of(
@@ -57,7 +63,7 @@ final class BridgeKeys {
                     .keys(BridgeKeys::dhcpRoutes, "ipv4.dhcp.routes")
                     .keys(listOf(network(4)), "ipv4.routes")
                     .keys(listOf(network(6)), "ipv6.routes")
-                    .keys(listOf(NetworkKeys.interfaceName()), "bridge.external_interfaces")
+                    .keys(listOf(PORT), "bridge.external_interfaces")
                     .keys(NetworkKeys.mtu(), "bridge.mtu")
                     .keys(oneOf("standard", "fan"), Fan.MODE)
                     .keys(FanKeys.underlayRule(), Fan.UNDERLAY)

@@ -51,6 +51,7 @@ class BridgeKeysTest {
                 "ipv4.nat.address|192.0.2.1|not supported",
                 "ipv6.ra|false|not supported",
                 "bridge.driver|openvswitch|not supported",
+                "bridge.external_interfaces|eth1,v20/enp2s0/20|VLAN interface that you have created",
                 "dns.search|a b|invalid value",
                 "dns.nameservers|192.0.2.1,ns|Not an IP address",
                 "ipv4.routes|192.0.2.1/24|Not an IPv4 network",
