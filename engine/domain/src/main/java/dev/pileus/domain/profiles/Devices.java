@@ -184,6 +184,7 @@ public final class Devices {
     }
 
     private static void checkDisk(Reader reader, Map<String, String> keys) {
+        checkHostSource(keys);
         var isRoot = "/".equals(keys.get("path")) && !keys.containsKey("source");
         if ("/".equals(keys.get("path")) && keys.containsKey("source")) {
             throw new ApiException(400, "Root disk entry may not have a \"source\" property set");
@@ -230,6 +231,19 @@ public final class Devices {
         }
         if (keys.containsKey("pool") && keys.getOrDefault("source", "").startsWith("/")) {
             throw new ApiException(400, "Storage volumes cannot be specified as absolute paths");
+        }
+    }
+
+    /// Rejects a source that is neither a volume nor a path of the host, such as Incus' `tmpfs:`.
+    private static void checkHostSource(Map<String, String> keys) {
+        var source = keys.getOrDefault("source", "");
+        if (keys.getOrDefault("pool", "").isEmpty()
+                && !source.isEmpty()
+                && !source.startsWith("/")) {
+            throw new ApiException(
+                    400,
+                    "Disk source \"%s\" is not supported by this server: use an absolute path, or a volume with its \"pool\""
+                            .formatted(source));
         }
     }
 

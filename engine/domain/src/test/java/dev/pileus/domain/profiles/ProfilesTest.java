@@ -238,6 +238,8 @@ class ProfilesTest {
                 "type=nic,network=br0,hwaddr=01:00:5e:00:00:01|Hardware addresses of groups are not for an interface",
                 "type=nic,network=br0,name=lo|Invalid value for device option \"name\": no such name can be",
                 "type=nic,network=br0,mtu=99999|Invalid value for device option \"mtu\": \"99999\"",
+                "type=disk,path=/a,source=tmpfs:|Disk source \"tmpfs:\" is not supported by this server: use an absolute path, or a volume with its \"pool\"",
+                "type=disk,source=cloud-init:config|Disk source \"cloud-init:config\" is not supported by this server: use an absolute path, or a volume with its \"pool\"",
                 "type=usb|Devices of type \"usb\" are not supported by this server"
             })
     void refusesDevices(String keys, String text) {
