@@ -58,10 +58,9 @@ public record NewestCopy(StoredBackup backup, BackupItem item, List<ProofResult>
 
     /// Returns the last test of this copy, or else that of any other.
     private ProofResult shownTest() {
-        return tests.stream()
-                .filter(test -> test.backupAt().equals(backup.startedAt()))
-                .findFirst()
-                .orElseGet(tests::getFirst);
+        var own =
+                tests.stream().filter(test -> test.backupAt().equals(backup.startedAt())).toList();
+        return ProofResult.standing(own).orElseGet(tests::getFirst);
     }
 
     /// Describes the last test. Names its backup if that is another one, or after a failure when

@@ -81,9 +81,7 @@ final class Survivors {
             return List.of();
         }
         var merits = new ArrayList<>(worth.merits(backup, item));
-        if (merits.contains(Merit.PASSED)) {
-            merits.remove(Merit.STARTED);
-        }
+        List.copyOf(merits).forEach(merit -> merits.removeAll(merit.implied()));
         return merits.stream()
                 .filter(merit -> having(Set.of(merit), item).isEmpty())
                 .findFirst()

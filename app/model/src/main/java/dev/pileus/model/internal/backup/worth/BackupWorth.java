@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// What was known of the archives in one store when the results of their tests were read.
 public final class BackupWorth {
@@ -72,36 +73,23 @@ public final class BackupWorth {
         return unread;
     }
 
-    /// Returns the verdict of an archive's last test.
+    /// Returns the verdict of an archive's [ProofResult#standing] result.
     public Optional<Verdict> verdict(StoredBackup backup, BackupItem item) {
-        return verdicts(backup, item).stream().findFirst();
+        return ProofResult.standing(resultsOf(backup, item)).map(ProofResult::verdict);
     }
 
-    private List<Verdict> verdicts(StoredBackup backup, BackupItem item) {
+    private List<ProofResult> resultsOf(StoredBackup backup, BackupItem item) {
         return byInstance.getOrDefault(Tested.of(backup, item), List.of()).stream()
                 .filter(result -> result.backupAt().equals(backup.startedAt()))
-                .map(ProofResult::verdict)
                 .toList();
     }
 
     /// Returns the merits of an archive, in their order; none if it may lack files.
     public Set<Merit> merits(StoredBackup backup, BackupItem item) {
         var merits = EnumSet.noneOf(Merit.class);
-        if (backup.requireManifest().mayLackFiles(item)) {
-            return merits;
-        }
-        var verdicts = verdicts(backup, item);
-        if (verdicts.contains(Verdict.PASSED)) {
-            merits.add(Merit.PASSED);
-        }
-        if (verdicts.stream().anyMatch(Verdict::isProven)) {
-            merits.add(Merit.STARTED);
-        }
-        if (item.capture().isOneMoment()) {
-            merits.add(Merit.ONE_MOMENT);
-        }
-        if (!hasFailed(backup, item)) {
-            merits.add(Merit.NOT_FAILED);
+        if (!backup.requireManifest().mayLackFiles(item)) {
+            var own = resultsOf(backup, item);
+            Stream.of(Merit.values()).filter(merit -> merit.isOf(item, own)).forEach(merits::add);
         }
         return merits;
     }

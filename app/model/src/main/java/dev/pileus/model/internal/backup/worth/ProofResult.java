@@ -6,8 +6,10 @@ import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The result of one test of one instance.
@@ -16,6 +18,19 @@ import java.util.stream.Stream;
 public record ProofResult(Tested instance, Instant backupAt, Instant testedAt, Verdict verdict) {
     public ProofResult {
         Stream.of(instance, backupAt, testedAt, verdict).forEach(Objects::requireNonNull);
+    }
+
+    /// Returns the result that counts among those of one archive, given newest first. That is the
+    /// last one, except that a test without a check does not replace the result of a check.
+    public static Optional<ProofResult> standing(List<ProofResult> results) {
+        var last = results.stream().findFirst();
+        return last.filter(result -> result.verdict != Verdict.STARTED)
+                .or(() -> lastCheck(results))
+                .or(() -> last);
+    }
+
+    static Optional<ProofResult> lastCheck(List<ProofResult> results) {
+        return results.stream().filter(result -> result.verdict.isOfCheck()).findFirst();
     }
 
     ProofResult notAfter(Instant latest) {
@@ -57,6 +72,11 @@ public record ProofResult(Tested instance, Instant backupAt, Instant testedAt, V
 
         public boolean isProven() {
             return this == STARTED || this == PASSED;
+        }
+
+        /// Returns whether a check has judged the data.
+        boolean isOfCheck() {
+            return this == PASSED || this == CHECK_FAILED;
         }
 
         /// Returns whether this proves more than another verdict.

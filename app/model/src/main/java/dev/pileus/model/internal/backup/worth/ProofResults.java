@@ -27,9 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 
-/// The stored results of the tests of one store of backups: for each archive the last one, and a
-/// better one before it. Methods block, and throw a [FailedException] for a damaged or newer file,
-/// which is never overwritten.
+/// The stored results of the tests of one store of backups: for each archive the last one, the
+/// best, and that of the last check. Methods block, and throw a [FailedException] for a damaged or
+/// newer file, which is never overwritten.
 ///
 /// @param shared the file in the workspace; other computers read that of a folder too
 /// @param local the console's own file, which a read-only folder does not hinder
@@ -70,24 +70,13 @@ public record ProofResults(Path shared, Path local) {
     ///   gone are dropped, except for the last that proved it.
     public void add(ProofResult result, Predicate<Instant> isStored) {
         var kept = new ArrayList<>(List.of(result));
-        boolean proven = result.verdict().isProven();
-        var best = result.verdict();
+        var ofInstance = new ArrayList<>(kept);
         for (var other : read()) {
             if (!other.instance().equals(result.instance())) {
                 kept.add(other);
-                continue;
-            }
-            var verdict = other.verdict();
-            boolean sameArchive = other.backupAt().equals(result.backupAt());
-            boolean needed =
-                    sameArchive
-                            ? verdict.isBetterThan(best)
-                                    && other.testedAt().isBefore(result.testedAt())
-                            : isStored.test(other.backupAt()) || (verdict.isProven() && !proven);
-            if (needed) {
+            } else if (isStillNeeded(other, ofInstance, isStored)) {
+                ofInstance.add(other);
                 kept.add(other.notAfter(result.testedAt().minusMillis(1)));
-                proven |= verdict.isProven();
-                best = sameArchive ? verdict : best;
             }
         }
         var text = text(kept);
@@ -101,6 +90,26 @@ public record ProofResults(Path shared, Path local) {
         } catch (IOException readOnly) {
             LOG.info("Storing test results only in {}: {}", local, readOnly.toString());
         }
+    }
+
+    /// Returns whether a result says something that its instance's newer ones do not.
+    ///
+    /// @param newer begins with the one being added
+    private static boolean isStillNeeded(
+            ProofResult old, List<ProofResult> newer, Predicate<Instant> isStored) {
+        var added = newer.getFirst();
+        var verdict = old.verdict();
+        if (!old.backupAt().equals(added.backupAt())) {
+            return isStored.test(old.backupAt())
+                    || (verdict.isProven()
+                            && newer.stream().noneMatch(result -> result.verdict().isProven()));
+        }
+        var ofArchive =
+                newer.stream().filter(result -> result.backupAt().equals(old.backupAt())).toList();
+        boolean isLastCheck = verdict.isOfCheck() && ProofResult.lastCheck(ofArchive).isEmpty();
+        boolean isBest =
+                ofArchive.stream().map(ProofResult::verdict).allMatch(verdict::isBetterThan);
+        return isLastCheck || (isBest && old.testedAt().isBefore(added.testedAt()));
     }
 
     /// Stores the results of one backup with it, for computers that do not share the workspace.

@@ -78,6 +78,32 @@ class GoodCopiesTest {
     }
 
     @Test
+    void onlyAPassedCheckClearsAFailedOne() throws IOException {
+        scenario.backUp(PAUSED, "db");
+        var corrupt = scenario.backUp(PAUSED, "db");
+        for (var verdict :
+                List.of(
+                        Verdict.CHECK_FAILED,
+                        Verdict.STARTED,
+                        Verdict.NOT_RESTORED,
+                        Verdict.STARTED)) {
+            scenario.test(corrupt, "db", verdict);
+            assertThat(scenario.prune(1))
+                    .endsWith("newest copy of default/db that has not failed its test");
+        }
+        scenario.test(corrupt, "db", Verdict.PASSED);
+        assertThat(scenario.prune(1)).containsExactly("last", "");
+    }
+
+    @Test
+    void aCopyThatDoesNotRunReplacesNoneThatDoes() throws IOException {
+        scenario.test(scenario.backUp(PAUSED, "db"), "db", Verdict.CHECK_UNFINISHED);
+        scenario.test(scenario.backUp(PAUSED, "db"), "db", Verdict.NOT_RUNNING);
+
+        assertThat(scenario.prune(1)).endsWith("newest copy of default/db that ran in its test");
+    }
+
+    @Test
     void aDamagedCopyThatPassedReplacesNoOlderOne() throws IOException {
         scenario.test(scenario.backUp(PAUSED, "db"), "db", Verdict.PASSED);
         var rotten = scenario.backUp(PAUSED, "db");
