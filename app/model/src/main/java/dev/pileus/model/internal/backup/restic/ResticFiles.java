@@ -121,10 +121,11 @@ record ResticFiles(ResticStore store, String name) implements BackupFiles {
         var catalog = store.refresh().catalog(name);
         if (catalog.isPresent()) {
             var tags = new HashMap<>(catalog.get().tags());
-            tags.put("writer", store.notes().writer());
+            var writer = store.notes().writer();
+            tags.put("writer", writer);
             tags.remove("added");
             var results = new ResticCatalog(Map.of(ResticCatalog.TEST_RESULTS, content), Map.of());
-            store.add(Snapshot.TESTS, results.tarball(), tags);
+            store.add(Snapshot.fileForTests(catalog.get().run(), writer), results.tarball(), tags);
         }
     }
 

@@ -5,11 +5,14 @@ import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.text.Remark;
 import java.io.IOException;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -18,6 +21,9 @@ import java.util.stream.Collectors;
 /// Deletes and thins backups. Catalogs go first, so that a kill leaves each backup whole or gone,
 /// and a part goes only if a deleted catalog has named it and no other does.
 record ResticRemoval(ResticStore store) {
+    private static final DateTimeFormatter RESTIC_TIME =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT);
+
     /// Works as [BackupStore#remove], once there are no readers.
     int remove(List<String> deleted, Map<String, Set<String>> thinned, Consumer<Remark> problems)
             throws IOException {
@@ -78,7 +84,10 @@ record ResticRemoval(ResticStore store) {
         var tags = new HashMap<>(whole.tags());
         tags.put("backup", BackupNames.thinned(backup.id(), store.listing().names()::contains));
         tags.remove("added");
-        store.add(new ResticCatalog(description, parts), tags);
+        // With today's date, it would displace the newest catalog in a user's `restic forget`.
+        var time = backup.requireManifest().finishedAt().atZone(ZoneId.systemDefault());
+        store.add(
+                new ResticCatalog(description, parts), tags, "--time=" + RESTIC_TIME.format(time));
         return whole;
     }
 

@@ -287,12 +287,14 @@ public final class ResticStore implements BackupStore {
         return current;
     }
 
-    void add(ResticCatalog catalog, Map<String, String> tags) throws IOException {
-        catalogs.keep(add(Snapshot.CATALOG, catalog.tarball(), tags), catalog);
+    void add(ResticCatalog catalog, Map<String, String> tags, String... options)
+            throws IOException {
+        catalogs.keep(add(Snapshot.CATALOG, catalog.tarball(), tags, options), catalog);
     }
 
     /// Stores a small file. restic reads it from the disk, since a crash could cut a pipe.
-    Snapshot add(String file, byte[] content, Map<String, String> tags) throws IOException {
+    Snapshot add(String file, byte[] content, Map<String, String> tags, String... options)
+            throws IOException {
         var before = listing();
         var input = workspace().resolve(file + ".input");
         try {
@@ -300,6 +302,7 @@ public final class ResticStore implements BackupStore {
                 output.write(content);
             }
             var command = restic.command(Snapshot.backupArguments(file, tags));
+            command.command().addAll(List.of(options));
             var summary = restic.run(command.redirectInput(input.toFile()));
             var id = Upload.Receipt.read(summary, content.length, restic.location()).id();
             var added = new Snapshot(id, id, Instant.MAX, file, Map.copyOf(tags));

@@ -23,7 +23,6 @@ record Snapshot(String id, String original, Instant time, String file, Map<Strin
     static final String FORMAT = "1";
     static final String CATALOG = "catalog.tar";
     static final String MARK = "DAMAGED";
-    static final String TESTS = "tests.tar";
 
     private static final Pattern OWN_TAG = Pattern.compile(TAG + "-(\\w+)=(.*)");
 
@@ -51,6 +50,12 @@ record Snapshot(String id, String original, Instant time, String file, Map<Strin
     /// Returns the name in a snapshot for a file of a backup. restic 0.18.0 fails on a slash.
     static String fileFor(String file) {
         return file.replace("/", "--");
+    }
+
+    /// Returns the file for one computer's results of one backup. Each has its own, since `restic
+    /// forget` counts the snapshots of a file together.
+    static String fileForTests(String run, String writer) {
+        return "tests-%.8s-%.8s.tar".formatted(run, writer);
     }
 
     /// Returns the arguments that store the standard input. `--force` skips the search for a
@@ -87,7 +92,7 @@ record Snapshot(String id, String original, Instant time, String file, Map<Strin
     }
 
     boolean isTestResults() {
-        return file.equals(TESTS);
+        return file.startsWith("tests-");
     }
 
     boolean isKnownFormat() {

@@ -7,6 +7,7 @@ import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.model.internal.backup.restic.ResticStore;
 import dev.pileus.model.internal.backup.store.BackupStore;
 import dev.pileus.model.internal.backup.store.Capture;
+import dev.pileus.model.internal.backup.worth.BackupWorth;
 import dev.pileus.model.internal.backup.worth.ProofResult;
 import dev.pileus.testkit.RealRestic;
 import dev.pileus.testkit.ResticRepository;
@@ -62,6 +63,35 @@ class ResticLastCopyIT extends LastCopyProperty {
         assertThat(snapshots())
                 .hasSize(4)
                 .allMatch(snapshot -> snapshot.toString().contains(newer.id()));
+    }
+
+    @Test
+    void aUsersForgetKeepsTheNewestBackupAfterAThinning() throws IOException {
+        var scenario = new StoreScenario(this::store, directory);
+        scenario.backUp(Capture.Method.PAUSED, "db", "web");
+        var newest = scenario.backUp(Capture.Method.PAUSED, "web");
+        scenario.prune(1);
+
+        repository.restic("forget", "--keep-last=1").output();
+
+        assertThat(store().read("latest")).isEqualTo(newest);
+    }
+
+    @Test
+    void aUsersForgetKeepsTheResultsOfTheBackupsThatItKeeps(@TempDir Path other)
+            throws IOException {
+        var scenario = new StoreScenario(this::store, directory);
+        var good = scenario.backUp(Capture.Method.PAUSED, "db");
+        scenario.test(good, "db", ProofResult.Verdict.PASSED);
+        var bad = scenario.backUp(Capture.Method.PAUSED, "db");
+        scenario.test(bad, "db", ProofResult.Verdict.CHECK_FAILED);
+        scenario.test(bad, "db", ProofResult.Verdict.CHECK_FAILED);
+
+        repository.restic("forget", "--keep-last=2").output();
+
+        var elsewhere = ResticStore.of(repository.location(), other, repository.variables());
+        assertThat(BackupWorth.read(other, elsewhere).verdict(good, good.items().getFirst()))
+                .hasValue(ProofResult.Verdict.PASSED);
     }
 
     @Override
