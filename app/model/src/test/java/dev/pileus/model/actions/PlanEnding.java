@@ -15,7 +15,7 @@ import java.util.Optional;
 ///
 /// @param completed whether the server has carried out all steps, whatever the read-back says
 /// @param verdict that of the read-back; empty if a step has failed
-record PlanEnding(boolean completed, Optional<ResultReport.Verdict> verdict, String text) {
+public record PlanEnding(boolean completed, Optional<ResultReport.Verdict> verdict, String text) {
     static PlanEnding of(ServerApi server, PlannedChange plan) {
         try {
             var runner = new PlanRunner(server, () -> ConnectionMark.NONE);
@@ -32,7 +32,7 @@ record PlanEnding(boolean completed, Optional<ResultReport.Verdict> verdict, Str
         }
     }
 
-    private record Unobserved() implements PlannedChange.Progress {
+    public record Unobserved() implements PlannedChange.Progress {
         @Override
         public void tell(Phrase what, double share) {
             // Only the outcome is compared.

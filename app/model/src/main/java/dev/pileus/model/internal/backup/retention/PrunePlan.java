@@ -12,6 +12,7 @@ import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -110,7 +111,8 @@ public record PrunePlan(Retention retention, List<RetentionDecision> shown, bool
                     retention.decide(Retention.Listener.of(progress)).stream()
                             .filter(one -> !one.removes() || isAgreed.test(one))
                             .toList();
-            var remarks = retention.delete(decisions);
+            var remarks = new ArrayList<>(retention.delete(decisions));
+            spared(decisions).ifPresent(remarks::add);
             if (Retention.succeeded(remarks)) {
                 var left = retention.store().names();
                 decisions.stream()
@@ -123,6 +125,20 @@ public record PrunePlan(Retention retention, List<RetentionDecision> shown, bool
         } catch (FailedException e) {
             return Outcome.failed(List.of(new Remark(Tone.DANGER, e.words())));
         }
+    }
+
+    /// Names the backups whose removal the verification has stopped or narrowed.
+    private Optional<Remark> spared(List<RetentionDecision> decisions) {
+        var removed = RetentionDecision.removals(decisions);
+        var names =
+                shown.stream()
+                        .filter(planned ->
+                                !removed.containsAll(RetentionDecision.removals(List.of(planned))))
+                        .map(RetentionDecision::name)
+                        .toList();
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Remark.neutral("retention.spared", Phrase.firstOf(names, 5, ", ")));
     }
 
     private static Postcondition result(RetentionDecision one, List<String> left) {

@@ -18,7 +18,6 @@ import java.util.stream.Collectors;
 public record RetentionDecision(
         StoredBackup backup, List<Phrase> reasons, List<BackupItem> remaining, boolean damaged) {
     static final String LAST_COPY = "retention.lastCopy";
-    static final String BEST_COPY = "retention.bestCopy";
 
     public RetentionDecision {
         reasons = List.copyOf(reasons);
@@ -47,8 +46,8 @@ public record RetentionDecision(
                 all.stream()
                         .filter(one ->
                                 one.isKept()
-                                        && one.reasons.getFirst() instanceof Phrase.Keyed why
-                                        && List.of(LAST_COPY, BEST_COPY).contains(why.key()))
+                                        && one.reasons.stream()
+                                                .allMatch(RetentionDecision::isLastCopy))
                         .mapToLong(one -> one.remaining.stream().mapToLong(BackupItem::bytes).sum())
                         .summaryStatistics();
         return sizes.getCount() == 0
@@ -58,6 +57,10 @@ public record RetentionDecision(
                                 "retention.lastCopies",
                                 sizes.getCount(),
                                 new Phrase.Bytes(sizes.getSum())));
+    }
+
+    private static boolean isLastCopy(Phrase reason) {
+        return reason instanceof Phrase.Keyed keyed && keyed.key().equals(LAST_COPY);
     }
 
     public Phrase scope() {

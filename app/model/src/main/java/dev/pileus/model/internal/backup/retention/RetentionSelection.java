@@ -6,8 +6,10 @@ import dev.pileus.model.internal.backup.store.BackupManifest;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.backup.worth.BackupWorth;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Tone;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -75,10 +77,21 @@ final class RetentionSelection {
                 .map(one ->
                         new RetentionDecision(
                                 one,
-                                reasons.getOrDefault(one.name(), List.of()),
+                                reasonsOf(one),
                                 remaining.getOrDefault(one.name(), one.items()),
                                 damaged.contains(one.name())))
                 .toList();
+    }
+
+    /// Returns why a backup stays, and then whether it has failed its test.
+    private List<Phrase> reasonsOf(StoredBackup backup) {
+        var all = new ArrayList<>(reasons.getOrDefault(backup.name(), List.of()));
+        if (isKept(backup)
+                && !remaining.containsKey(backup.name())
+                && worth.rating(backup).tone() == Tone.DANGER) {
+            all.add(Phrase.of("retention.failedTest"));
+        }
+        return all;
     }
 
     /// Returns why a backup is neither counted nor deleted.

@@ -70,7 +70,7 @@ final class Survivors {
         return merits.stream()
                 .map(Merit::words)
                 .reduce((first, second) -> Phrase.of("retention.merits", first, second))
-                .map(words -> Phrase.of(RetentionDecision.BEST_COPY, names, words))
+                .map(words -> Phrase.of("retention.bestCopy", names, words))
                 .orElseGet(() -> Phrase.of(RetentionDecision.LAST_COPY, names));
     }
 

@@ -96,7 +96,7 @@ class RestoreFidelityTest {
                                     assertThat(web)
                                             .contains(
                                                     bad.id() + " failed its test for default/web",
-                                                    "that passed is " + good.id()),
+                                                    "a good result is " + good.id()),
                             db ->
                                     assertThat(db)
                                             .contains(

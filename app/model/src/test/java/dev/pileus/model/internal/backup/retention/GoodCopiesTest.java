@@ -5,6 +5,9 @@ import static dev.pileus.model.internal.backup.store.Capture.Method.RUNNING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pileus.model.actions.PlanEnding;
+import dev.pileus.model.change.Consent;
+import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupListing;
@@ -46,7 +49,9 @@ class GoodCopiesTest {
         scenario.test(scenario.backUp(PAUSED, "app", "vol", "web"), "app", Verdict.CHECK_FAILED);
 
         assertThat(scenario.prune(1))
-                .containsExactly("last", "newest copy of default/app that passed its test")
+                .containsExactly(
+                        "last, but it failed its test",
+                        "newest copy of default/app that passed its test")
                 .isEqualTo(scenario.prune(1));
         assertThat(good.store().read(good.id()).items())
                 .map(BackupItem::name)
@@ -69,7 +74,9 @@ class GoodCopiesTest {
         scenario.backUp(PAUSED, "db");
         scenario.test(scenario.backUp(PAUSED, "db"), "db", Verdict.NOT_RUNNING);
         assertThat(scenario.prune(1))
-                .containsExactly("last", "newest copy of default/db that has not failed its test");
+                .containsExactly(
+                        "last, but it failed its test",
+                        "newest copy of default/db that has not failed its test");
 
         scenario.backUp(RUNNING, "db");
         assertThat(scenario.prune(1))
@@ -116,6 +123,21 @@ class GoodCopiesTest {
                         "last",
                         "not counted: Damaged",
                         "newest copy of default/db that passed its test");
+    }
+
+    @Test
+    void aPlanNamesWhatItsVerificationHasSpared() throws IOException {
+        var old = scenario.backUp(PAUSED, "db");
+        ArchiveFixture.flip(scenario.backUp(PAUSED, "db"));
+        var plan = PrunePlan.of(scenario.keeping(1));
+
+        var outcome =
+                PlanRunner.withoutServer().run(plan, Consent.to(plan), new PlanEnding.Unobserved());
+
+        assertThat(outcome.remarks())
+                .map(remark -> ArchiveFixture.ENGLISH.text(remark.headline()))
+                .contains("These backups keep more than the plan has shown: " + old.id() + ".");
+        assertThat(old.store().names()).contains(old.name());
     }
 
     @Test
