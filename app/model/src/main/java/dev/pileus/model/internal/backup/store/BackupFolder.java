@@ -195,7 +195,8 @@ public record BackupFolder(Path path) implements BackupStore {
 
     @Override
     public boolean isSweepDue() {
-        return entries(path).stream().anyMatch(BackupDeletion::isRetired);
+        return entries(path).stream()
+                .anyMatch(entry -> BackupDeletion.isRetired(entry) || ThinnedDraft.isDraft(entry));
     }
 
     @Override

@@ -66,10 +66,14 @@ public record ThinnedDraft(StoredBackup original, Path source, Path directory) {
         DurableFiles.syncName(named);
     }
 
+    static boolean isDraft(Path entry) {
+        return String.valueOf(entry.getFileName()).matches("\\d{8}T\\d{6}Z\\" + SUFFIX);
+    }
+
     /// Deletes the drafts that were not published. Follows no links.
     static void discardAll(BackupFolder folder) throws IOException {
         for (var entry : BackupFolder.entries(folder.path())) {
-            if (String.valueOf(entry.getFileName()).matches("\\d{8}T\\d{6}Z\\" + SUFFIX)) {
+            if (isDraft(entry)) {
                 FolderDraft.remove(entry);
             }
         }

@@ -112,6 +112,7 @@ class ThinningTest {
                         backup.name(),
                         Set.of(ArchiveFixture.item("db").file()));
         var notes = Files.writeString(draft.directory().resolve("notes.txt"), "mine");
+        assertThat(backup.store().isSweepDue()).isTrue();
 
         prune();
 
