@@ -53,7 +53,9 @@ public final class BackupWorth {
     public static BackupWorth read(Path configuration, BackupStore store) {
         var results = new ArrayList<ProofResult>();
         try {
-            results.addAll(ProofResults.of(configuration, store).read());
+            var files = ProofResults.of(configuration, store);
+            results.addAll(ProofResults.read(files.local()));
+            results.addAll(ProofResults.read(files.shared()));
             store.testResults()
                     .forEach(
                             (place, content) -> results.addAll(ProofResults.parse(place, content)));

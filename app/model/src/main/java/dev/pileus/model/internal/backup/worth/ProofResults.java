@@ -133,7 +133,7 @@ public record ProofResults(Path shared, Path local) {
         return Json.mapper().valueToTree(new Content(VERSION, results)).toPrettyString() + "\n";
     }
 
-    private static List<ProofResult> read(Path file) {
+    static List<ProofResult> read(Path file) {
         try {
             return Files.exists(file)
                     ? parse(file.toString(), LimitedInput.document(file))

@@ -11,8 +11,10 @@ import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupListing;
+import dev.pileus.model.internal.backup.worth.BackupWorth;
 import dev.pileus.model.internal.backup.worth.ProofResult.Verdict;
 import dev.pileus.model.internal.backup.worth.ProofResults;
+import dev.pileus.model.text.Tone;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -143,12 +145,17 @@ class GoodCopiesTest {
     @Test
     void deletesNothingIfTheResultsCannotBeRead() throws IOException {
         scenario.backUp(PAUSED, "db");
-        var store = scenario.backUp(PAUSED, "db").store();
+        var newest = scenario.backUp(PAUSED, "db");
+        scenario.test(newest, "db", Verdict.CHECK_FAILED);
+        var store = newest.store();
         Files.writeString(ProofResults.of(folder, store).shared(), "{");
 
         assertThat(scenario.keeping(1).forecast(BackupListing.of(store), List.of()))
                 .hasSize(2)
                 .noneMatch(RetentionDecision::removes);
         assertThatThrownBy(() -> scenario.prune(1)).hasMessageContaining("proof.file.damaged");
+        assertThat(BackupWorth.read(folder.resolve("console"), store).rating(newest).tone())
+                .as("the failure that this computer knows")
+                .isEqualTo(Tone.DANGER);
     }
 }
