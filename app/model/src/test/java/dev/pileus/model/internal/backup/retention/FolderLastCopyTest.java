@@ -3,9 +3,11 @@ package dev.pileus.model.internal.backup.retention;
 import dev.pileus.model.internal.backup.store.BackupDeletion;
 import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.model.internal.backup.store.BackupManifest;
+import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.backup.store.ThinnedDraft;
 import dev.pileus.trust.files.DirectoryTree;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,7 +26,7 @@ class FolderLastCopyTest extends LastCopyProperty {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void noOrderOfStepsLosesALastCopy(long seed, @TempDir Path configuration) throws IOException {
-        check(seed, 60, configuration);
+        check(seed, 80, configuration);
     }
 
     @Override
@@ -36,18 +38,32 @@ class FolderLastCopyTest extends LastCopyProperty {
     Set<Archive> archives() throws IOException {
         var pattern = Pattern.compile("(\\w{16})[^.]*/instances/default/(\\w+)\\.tar\\.gz");
         try (var files = Files.walk(folder)) {
-            return files.map(file -> pattern.matcher(folder.relativize(file).toString()))
+            return files.filter(FolderLastCopyTest::isIntact)
+                    .map(file -> pattern.matcher(folder.relativize(file).toString()))
                     .filter(Matcher::matches)
                     .map(path -> new Archive(path.group(2), path.group(1)))
                     .collect(Collectors.toSet());
         }
     }
 
-    /// Deletes a backup, its manifest, or its archives.
+    private static boolean isIntact(Path file) {
+        try {
+            return Files.isRegularFile(file)
+                    && Files.readString(file).equals(ArchiveFixture.CONTENT);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// Deletes a backup, its manifest or its archives, or changes an archive of the newest one.
     @Override
     void deleteAsUser(Random random) throws IOException {
         var names = store().names();
-        if (!names.isEmpty()) {
+        var newest = store().stream().filter(StoredBackup::isComplete).findFirst();
+        if (newest.isPresent() && random.nextBoolean()) {
+            var file = newest.get().file(newest.get().items().getFirst());
+            Files.writeString(Path.of(file.name()), "x".repeat(ArchiveFixture.CONTENT.length()));
+        } else if (!names.isEmpty()) {
             var part = List.of("", BackupManifest.FILE, "instances").get(random.nextInt(3));
             DirectoryTree.delete(
                     folder.resolve(names.get(random.nextInt(names.size()))).resolve(part));

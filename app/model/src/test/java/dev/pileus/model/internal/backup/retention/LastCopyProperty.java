@@ -21,11 +21,14 @@ import java.util.Set;
 /// under test.
 abstract class LastCopyProperty {
     private static final List<String> INSTANCES = List.of("web", "db", "mail");
+    private static final List<Verdict> VERDICTS = List.of(Verdict.values());
 
     private final Set<Archive> published = new HashSet<>();
     private final Set<Archive> ofOneMoment = new HashSet<>();
     private final Set<Archive> passed = new HashSet<>();
     private final Set<Archive> failed = new HashSet<>();
+    private final Set<Archive> failedCheck = new HashSet<>();
+    private final Set<Archive> notRunning = new HashSet<>();
 
     /// The instances that have had a backup, and since then always some archive. After `restic
     /// forget`, that can be the one of a killed run.
@@ -39,7 +42,7 @@ abstract class LastCopyProperty {
     /// Returns the archives that a user could still read by hand.
     abstract Set<Archive> archives() throws IOException;
 
-    /// Deletes something as a user would, without Pileus.
+    /// Deletes or damages something, without Pileus.
     abstract void deleteAsUser(Random random) throws IOException;
 
     /// Begins to prune, and stops at a random point.
@@ -70,14 +73,14 @@ abstract class LastCopyProperty {
         var shuffled = new ArrayList<>(INSTANCES);
         Collections.shuffle(shuffled, random);
         var instances = shuffled.subList(0, random.nextInt(1, 3)).toArray(String[]::new);
-        switch (random.nextInt(12)) {
+        switch (random.nextInt(15)) {
             case 0, 1 ->
                     ofOneMoment.addAll(record(scenario.backUp(Capture.Method.PAUSED, instances)));
             case 2, 3 -> record(scenario.backUp(Capture.Method.RUNNING, instances));
             case 4, 5 -> scenario.unfinishedRun(instances);
             case 6 -> scenario.unfinishedRun(instances).close();
-            case 7, 8 -> test(scenario, random);
-            case 9 -> killPrune(scenario.keeping(1), random);
+            case 7, 8, 9, 10, 11 -> test(scenario, random);
+            case 12 -> killPrune(scenario.keeping(1), random);
             default -> scenario.prune(random.nextInt(1, 3));
         }
     }
@@ -85,8 +88,9 @@ abstract class LastCopyProperty {
     private List<Archive> record(StoredBackup backup) {
         var archives =
                 backup.items().stream().map(item -> new Archive(item.name(), backup.id())).toList();
-        published.addAll(archives);
-        archives.forEach(archive -> covered.add(archive.instance()));
+        archives.stream()
+                .filter(published::add)
+                .forEach(archive -> covered.add(archive.instance()));
         return archives;
     }
 
@@ -97,25 +101,52 @@ abstract class LastCopyProperty {
         }
         var backup = usable.get(random.nextInt(usable.size()));
         for (var archive : record(backup)) {
-            boolean passes = random.nextBoolean();
-            scenario.test(
-                    backup, archive.instance(), passes ? Verdict.PASSED : Verdict.CHECK_FAILED);
-            failed.remove(archive);
-            (passes ? passed : failed).add(archive);
+            var verdict = VERDICTS.get(random.nextInt(VERDICTS.size()));
+            scenario.test(backup, archive.instance(), verdict);
+            remember(archive, verdict);
+        }
+    }
+
+    private void remember(Archive archive, Verdict verdict) {
+        notRunning.remove(archive);
+        switch (verdict) {
+            case PASSED -> {
+                passed.add(archive);
+                failedCheck.remove(archive);
+            }
+            case CHECK_FAILED -> failedCheck.add(archive);
+            case NOT_RESTORED, NOT_RUNNING -> notRunning.add(archive);
+            case STARTED, CHECK_UNFINISHED -> {}
+        }
+        failed.remove(archive);
+        if (!verdict.isProven() || failedCheck.contains(archive)) {
+            failed.add(archive);
         }
     }
 
     private void assertNothingLost(Set<Archive> before, Set<Archive> after, String where) {
         assertThat(covered).as(where).isSubsetOf(after.stream().map(Archive::instance).toList());
-        var notFailed = new HashSet<>(published);
-        notFailed.removeAll(failed);
+        var kinds =
+                List.of(
+                        published,
+                        ofOneMoment,
+                        passed,
+                        without(failed),
+                        without(failedCheck),
+                        without(notRunning));
         for (var instance : INSTANCES) {
-            for (var good : List.of(published, ofOneMoment, passed, notFailed)) {
+            for (var good : kinds) {
                 assertThat(newest(instance, after, good))
                         .as("%s: %s", where, instance)
                         .isGreaterThanOrEqualTo(newest(instance, before, good));
             }
         }
+    }
+
+    private Set<Archive> without(Set<Archive> bad) {
+        var others = new HashSet<>(published);
+        others.removeAll(bad);
+        return others;
     }
 
     /// Returns the ID of the newest good archive of an instance; empty if there is none.
