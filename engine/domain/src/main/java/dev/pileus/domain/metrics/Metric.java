@@ -29,7 +29,10 @@ public enum Metric {
             "memory_Inactive_file_bytes", Type.GAUGE, "File pages that were not used recently."),
     MEMORY_INACTIVE("memory_Inactive_bytes", Type.GAUGE, "Memory that was not used recently."),
     MEMORY_MAPPED("memory_Mapped_bytes", Type.GAUGE, "File pages mapped into processes."),
-    MEMORY_AVAILABLE("memory_MemAvailable_bytes", Type.GAUGE, "Free memory plus the page cache."),
+    MEMORY_AVAILABLE(
+            "memory_MemAvailable_bytes",
+            Type.GAUGE,
+            "Free memory plus the page cache, without shared memory."),
     MEMORY_FREE("memory_MemFree_bytes", Type.GAUGE, "Memory left below the limit."),
     MEMORY_TOTAL(
             "memory_MemTotal_bytes", Type.GAUGE, "The memory limit, or the memory of the host."),

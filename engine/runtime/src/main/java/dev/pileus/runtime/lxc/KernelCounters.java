@@ -56,6 +56,8 @@ final class KernelCounters {
     static List<Sample> memory(String text, double limit, double usage) {
         var stat = pairs(text);
         var cached = value(stat, "cache", "file");
+        // The kernel counts shared memory as cached, but cannot drop it.
+        var shared = value(stat, "shmem", "shmem");
         var activeAnon = value(stat, "active_anon", "active_anon");
         var activeFile = value(stat, "active_file", "active_file");
         var inactiveAnon = value(stat, "inactive_anon", "inactive_anon");
@@ -63,7 +65,9 @@ final class KernelCounters {
         return List.of(
                 Sample.of(Metric.MEMORY_TOTAL, limit),
                 Sample.of(Metric.MEMORY_FREE, Math.max(0, limit - usage)),
-                Sample.of(Metric.MEMORY_AVAILABLE, Math.clamp(limit - usage + cached, 0, limit)),
+                Sample.of(
+                        Metric.MEMORY_AVAILABLE,
+                        Math.clamp(limit - usage + cached - shared, 0, limit)),
                 Sample.of(Metric.MEMORY_CACHED, cached),
                 Sample.of(Metric.MEMORY_ACTIVE_ANON, activeAnon),
                 Sample.of(Metric.MEMORY_ACTIVE_FILE, activeFile),
@@ -74,7 +78,7 @@ final class KernelCounters {
                 Sample.of(Metric.MEMORY_DIRTY, value(stat, "dirty", "file_dirty")),
                 Sample.of(Metric.MEMORY_MAPPED, value(stat, "mapped_file", "file_mapped")),
                 Sample.of(Metric.MEMORY_RSS, value(stat, "rss", "anon")),
-                Sample.of(Metric.MEMORY_SHMEM, value(stat, "shmem", "shmem")),
+                Sample.of(Metric.MEMORY_SHMEM, shared),
                 Sample.of(Metric.MEMORY_UNEVICTABLE, value(stat, "unevictable", "unevictable")),
                 Sample.of(Metric.MEMORY_WRITEBACK, value(stat, "writeback", "file_writeback")));
     }

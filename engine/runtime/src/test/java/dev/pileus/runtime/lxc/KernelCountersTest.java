@@ -31,6 +31,16 @@ class KernelCountersTest {
         assertThat(KernelCounters.cpu(stat)).extracting(Sample::value).containsExactly(0.25, 1.5);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"total_cache 30\ntotal_shmem 25", "file 30\nshmem 25"})
+    void sharedMemoryIsCachedButNotAvailable(String stat) {
+        assertThat(KernelCounters.memory(stat, 100, 40))
+                .contains(
+                        Sample.of(Metric.MEMORY_CACHED, 30),
+                        Sample.of(Metric.MEMORY_SHMEM, 25),
+                        Sample.of(Metric.MEMORY_AVAILABLE, 65));
+    }
+
     @Test
     void readsTheDisksOfBothCgroupVersions() {
         var written = new Sample(Metric.DISK_WRITTEN_BYTES, Map.of("device", "sda"), 2);
