@@ -31,31 +31,32 @@ final class Memory {
     HostResources.Memory read() {
         var figures = figures();
         var total = figures.getOrDefault("MemTotal", 0L);
+        long pageSize = figures.getOrDefault("Hugepagesize", 0L);
         return new HostResources.Memory(
-                nodes(),
-                figures.getOrDefault("HugePages_Total", 0L),
-                hugepagesUsed(figures),
-                figures.getOrDefault("Hugepagesize", 0L),
+                nodes(pageSize),
+                figures.getOrDefault("HugePages_Total", 0L) * pageSize,
+                hugepagesUsed(figures) * pageSize,
+                pageSize,
                 total - figures.getOrDefault("MemAvailable", total),
                 total);
     }
 
-    private List<HostResources.NumaNode> nodes() {
+    private List<HostResources.NumaNode> nodes(long pageSize) {
         return files.names("sys/devices/system/node").stream()
                 .map(NODE::matcher)
                 .filter(match -> match.matches())
                 .map(match -> Integer.parseInt(match.group(1)))
                 .sorted()
-                .map(this::node)
+                .map(number -> node(number, pageSize))
                 .toList();
     }
 
-    private HostResources.NumaNode node(int number) {
+    private HostResources.NumaNode node(int number, long pageSize) {
         var figures = figures("sys/devices/system/node/node" + number + "/meminfo");
         return new HostResources.NumaNode(
                 number,
-                hugepagesUsed(figures),
-                figures.getOrDefault("HugePages_Total", 0L),
+                hugepagesUsed(figures) * pageSize,
+                figures.getOrDefault("HugePages_Total", 0L) * pageSize,
                 figures.getOrDefault("MemUsed", 0L),
                 figures.getOrDefault("MemTotal", 0L));
     }

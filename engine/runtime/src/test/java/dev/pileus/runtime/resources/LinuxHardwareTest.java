@@ -89,7 +89,8 @@ class LinuxHardwareTest {
         var memory = resources().memory();
         assertThat(memory.total()).isEqualTo(1_024_000);
         assertThat(memory.used()).isEqualTo(409_600);
-        assertThat(memory.hugepagesUsed()).isEqualTo(5);
+        assertThat(memory.hugepagesUsed()).isEqualTo(5 * 2_097_152);
+        assertThat(memory.hugepagesTotal()).isEqualTo(8 * 2_097_152);
         assertThat(memory.hugepagesSize()).isEqualTo(2_097_152);
         assertThat(memory.nodes())
                 .containsExactly(new HostResources.NumaNode(0, 0, 0, 409_600, 1_024_000));
@@ -98,6 +99,7 @@ class LinuxHardwareTest {
         assertThat(load.loadAverages()).containsExactly(0.22, 0.11, 0.03);
         assertThat(load.processes()).isEqualTo(69);
         assertThat(load.freeRam()).isEqualTo(307_200);
+        assertThat(load.sharedRam()).isEqualTo(20_480);
         assertThat(load.totalSwap()).isEqualTo(51_200);
         assertThat(resources().load().average1Min()).isEqualTo(0.22);
     }
