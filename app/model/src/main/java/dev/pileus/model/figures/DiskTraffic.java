@@ -3,6 +3,7 @@ package dev.pileus.model.figures;
 import dev.pileus.api.Instance;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.internal.server.InnerDevices;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
@@ -103,10 +104,16 @@ public final class DiskTraffic {
         };
     }
 
+    private static boolean hasDevice(List<String> labels, String pattern) {
+        return labels.stream().anyMatch(label -> label.matches("device=\"(" + pattern + ")\""));
+    }
+
     private boolean counts(Figure figure, List<String> labels) {
+        if (labels.contains("type=\"virtual-machine\"") && hasDevice(labels, InnerDevices.DISKS)) {
+            return false;
+        }
         if (subject instanceof Entity.Member) {
-            return labels.stream()
-                    .noneMatch(one -> one.matches("device=\"(lo|veth.*|docker.*|br-.*)\""));
+            return !hasDevice(labels, InnerDevices.INTERFACES);
         }
         return (figure == Figure.READ || figure == Figure.WRITTEN)
                 && labels.contains("name=\"" + subject.name() + "\"")

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DiskTrafficTest {
     private final ClusterImage image =
@@ -51,6 +53,27 @@ class DiskTrafficTest {
 
         assertThat(member.poll(image).getLast().values())
                 .isEqualTo(Map.of(Figure.RECEIVED, 20.0, Figure.READ, 10.0));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "virtual-machine, sda sda1 sda15 dm-0 loop3 md127 zram0, 10",
+        "virtual-machine, nvme0n1 nvme0n1p2 vdb vdb1, 20",
+        "virtual-machine, incus_root incus_data1, 20",
+        "container, dm-0 loop3, 20"
+    })
+    void countsOnlyTheWholeDisksOfAVirtualMachine(String type, String devices, double rate) {
+        var line =
+                "incus_disk_read_bytes_total{device=\"$1\",name=\"web\",project=\"default\",type=\""
+                        + type
+                        + "\"} N\n";
+        var lines = devices.replaceAll("(\\S+) ?", line);
+        metrics = lines.replace("N", "0");
+        traffic.poll(image);
+        now = now.plusSeconds(10);
+        metrics = lines.replace("N", "100");
+
+        assertThat(traffic.poll(image).getLast().values()).isEqualTo(Map.of(Figure.READ, rate));
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.pileus.model.internal.usage;
 import dev.pileus.api.Json;
 import dev.pileus.client.HostAddress;
 import dev.pileus.model.figures.Figure;
+import dev.pileus.model.internal.server.InnerDevices;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.MemberImage;
@@ -24,7 +25,7 @@ final class UsageQuery {
     private static final long SHORTEST_RATE_SECONDS = 120;
 
     /// Leaves out the interfaces inside an instance, which would count its traffic again.
-    private static final String OUTWARD = ",device!~\"lo|veth.*|docker.*|br-.*\"";
+    private static final String OUTWARD = ",device!~" + quoted(InnerDevices.INTERFACES);
 
     private UsageQuery() {}
 
@@ -49,32 +50,39 @@ final class UsageQuery {
         }
         var window = "[" + Math.max(SHORTEST_RATE_SECONDS, range.step.toSeconds()) + "s]";
         var busy = labels + ",mode!~\"idle|iowait|steal\"";
+        var containers = labels + ",type!=\"virtual-machine\"";
+        var machines = labels + ",type=\"virtual-machine\",device!~" + quoted(InnerDevices.DISKS);
         return Stream.of(
-                        rate(Figure.CPU, "cpu_seconds", busy, window),
+                        rate(Figure.CPU, "cpu_seconds", window, busy),
                         memory(labels, member, range),
-                        rate(Figure.READ, "disk_read_bytes", labels, window),
-                        rate(Figure.WRITTEN, "disk_written_bytes", labels, window),
-                        rate(Figure.RECEIVED, "network_receive_bytes", labels + OUTWARD, window),
-                        rate(Figure.SENT, "network_transmit_bytes", labels + OUTWARD, window))
+                        rate(Figure.READ, "disk_read_bytes", window, containers, machines),
+                        rate(Figure.WRITTEN, "disk_written_bytes", window, containers, machines),
+                        rate(Figure.RECEIVED, "network_receive_bytes", window, labels + OUTWARD),
+                        rate(Figure.SENT, "network_transmit_bytes", window, labels + OUTWARD))
                 .collect(Collectors.joining(" or "));
     }
 
     /// Takes the rates before their sum: a restart resets a counter, and a move starts a new one.
-    private static String rate(Figure figure, String counter, String labels, String window) {
+    private static String rate(Figure figure, String counter, String window, String... selections) {
         return named(
                 figure,
-                "sum(rate(incus_%1$s_total{%2$s}%3$s) or rate(lxd_%1$s_total{%2$s}%3$s))"
-                        .formatted(counter, labels, window));
+                Stream.of(selections)
+                        .map(labels ->
+                                "rate(incus_%1$s_total{%2$s}%3$s) or rate(lxd_%1$s_total{%2$s}%3$s)"
+                                        .formatted(counter, labels, window))
+                        .collect(Collectors.joining(" or ", "sum(", ")")));
     }
 
-    /// Averages the memory without the page cache. For an instance it takes the larger value while
-    /// two members report it, as they do for some seconds after a move.
+    /// Averages the memory without the page cache, but with shared memory, which the kernel counts
+    /// as cached. For an instance it takes the larger value while two members report it, as they do
+    /// for some seconds after a move.
     private static String memory(String labels, boolean member, UsageRange range) {
         var used =
                 Stream.of("incus", "lxd")
                         .map(prefix ->
                                 ("(%1$s_memory_MemTotal_bytes{%2$s} - %1$s_memory_MemFree_bytes{%2$s}"
-                                                + " - %1$s_memory_Cached_bytes{%2$s})")
+                                                + " - (%1$s_memory_Cached_bytes{%2$s} - %1$s_memory_Shmem_bytes{%2$s}"
+                                                + " or %1$s_memory_Cached_bytes{%2$s}))")
                                         .formatted(prefix, labels))
                         .collect(Collectors.joining(" or "));
         long step = range.step.toSeconds();

@@ -88,7 +88,7 @@ class PrometheusClientTest {
 
         var selectors = asked().split("\\{", -1);
         assertThat(List.of(selectors).subList(1, selectors.length))
-                .hasSize(16)
+                .hasSize(24)
                 .allSatisfy(one ->
                         assertThat(one)
                                 .startsWith("job=\"a\\\"b\\\\\",instance=~\"")

@@ -49,10 +49,41 @@ class UsageQueryIT {
                       - {labels: '{figure="SENT"}', value: 5}
             """;
 
+    private static final String MACHINE =
+            """
+            tests:
+              - interval: 1m
+                input_series:
+                  - {series: 'P_memory_MemTotal_bytes{WEB}', values: 1000+0x10}
+                  - {series: 'P_memory_MemFree_bytes{WEB}', values: 300+0x10}
+                  - {series: 'P_memory_Cached_bytes{WEB}', values: 200+0x10}
+                  - {series: 'P_memory_Shmem_bytes{WEB}', values: 150+0x10}
+                  - {series: 'P_disk_read_bytes_total{WEB,device="sda"}', values: 0+60x10}
+                  - {series: 'P_disk_read_bytes_total{WEB,device="sda2"}', values: 0+60x10}
+                  - {series: 'P_disk_read_bytes_total{WEB,device="dm-0"}', values: 0+60x10}
+                promql_expr_test:
+                  - expr: QUERY
+                    eval_time: 10m
+                    exp_samples:
+                      - {labels: '{figure="MEMORY"}', value: 650}
+                      - {labels: '{figure="READ"}', value: 1}
+            """;
+
     @ParameterizedTest
     @ValueSource(strings = {"incus", "lxd"})
     void countsOnlyTheInstanceOfThisCluster(String prefix, @TempDir Path folder)
             throws IOException {
+        assertHolds(CASE, prefix, folder);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"incus", "lxd"})
+    void countsSharedMemoryAndOnlyTheWholeDisksOfAMachine(String prefix, @TempDir Path folder)
+            throws IOException {
+        assertHolds(MACHINE.replace("WEB", "WEB,type=\"virtual-machine\""), prefix, folder);
+    }
+
+    private static void assertHolds(String test, String prefix, Path folder) throws IOException {
         var query =
                 UsageQuery.usage(
                         Scene.of(Software.INCUS_NEWEST, "m1", "m2").image(),
@@ -60,7 +91,7 @@ class UsageQueryIT {
                         new Entity.Instance("default", "web"),
                         UsageRange.DAY);
         var text =
-                CASE.replace("P_", prefix + "_")
+                test.replace("P_", prefix + "_")
                         .replace("WEB", "job=\"a\",instance=\"m1.example.net:8444\",KEY")
                         .replace("KEY", "project=\"default\",name=\"web\"")
                         .replace("QUERY", UsageQuery.quoted(query));
