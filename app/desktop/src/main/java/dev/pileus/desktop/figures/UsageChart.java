@@ -55,7 +55,7 @@ final class UsageChart {
 
     private static final List<Tone> COLOURS = List.of(Tone.ACCENT, Tone.OK);
 
-    private final Phrase title;
+    private final Label name;
     private final List<Figure> figures;
     private final Messages messages;
     private final List<Label> values = new ArrayList<>();
@@ -69,10 +69,9 @@ final class UsageChart {
     ///
     /// @param figures the one or two metrics to plot
     UsageChart(String id, String titleKey, Messages messages, Figure... figures) {
-        this.title = Phrase.of(titleKey);
         this.figures = List.of(figures);
         this.messages = messages;
-        var name = Widgets.label(messages.text(title), "usage-title");
+        name = Widgets.label(messages.text(titleKey), "usage-title");
         name.setMinWidth(Region.USE_PREF_SIZE);
         var current = new FlowPane(10, 0);
         current.setAlignment(Pos.CENTER_RIGHT);
@@ -94,6 +93,10 @@ final class UsageChart {
 
     Region node() {
         return node;
+    }
+
+    void title(String key) {
+        name.setText(messages.text(key));
     }
 
     boolean plots(Figure figure) {
@@ -118,7 +121,11 @@ final class UsageChart {
         }
         plot.setAccessibleText(
                 messages.text(
-                        Phrase.of("figures.chart", title, history.span(), amount(laidOut.top()))));
+                        Phrase.of(
+                                "figures.chart",
+                                name.getText(),
+                                history.span(),
+                                amount(laidOut.top()))));
         draw();
     }
 

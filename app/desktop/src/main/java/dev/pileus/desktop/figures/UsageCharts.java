@@ -25,6 +25,7 @@ final class UsageCharts {
     private static final int ENOUGH_TRIES = 3;
 
     private final Subject subject;
+    private final UsageChart cpu;
     private final UsageChart space;
     private final List<UsageChart> charts;
     private final GridPane grid = new GridPane(28, 10);
@@ -34,7 +35,7 @@ final class UsageCharts {
     /// @param brief whether to leave out the disks
     UsageCharts(Subject subject, boolean brief, Messages messages) {
         this.subject = subject;
-        var cpu = new UsageChart("cpu", "figures.cpu.chart", messages, Figure.CPU);
+        cpu = new UsageChart("cpu", "figures.cpu.chart", messages, Figure.CPU);
         var memory = new UsageChart("memory", "figures.memory", messages, Figure.MEMORY);
         var network =
                 new UsageChart(
@@ -69,6 +70,7 @@ final class UsageCharts {
         var instances = member ? image.instancesOn(subject.name()) : image.instancesOf(subject);
         boolean running = instances.stream().anyMatch(Instance::isUp);
         var capacity = UsageHistory.capacity(image, subject);
+        cpu.title(member ? "figures.load.chart" : "figures.cpu.chart");
         for (var chart : charts) {
             boolean ofMetrics = chart.plots(Figure.READ) || (member && chart.plots(Figure.SENT));
             var own = ofMetrics ? history.with(polled) : history;
@@ -87,6 +89,7 @@ final class UsageCharts {
     /// Draws an answer of Prometheus.
     void show(UsageHistory history, ClusterImage image, List<UsageMark> marks) {
         var capacity = UsageHistory.capacity(image, subject);
+        cpu.title("figures.cpu.chart");
         charts.forEach(chart -> chart.show(history, capacity, marks, "figures.prometheus.empty"));
         Widgets.show(space.node(), false);
     }

@@ -218,7 +218,7 @@ final class CardFacts {
                         .map(MemberImage.LoadSample::load)
                         .toList();
         return new Gauge.Reading(
-                messages.text("map.processor.of", messages.quantities().share(demand), processors),
+                messages.text("map.processor.of", load.get().load().orElseThrow(), processors),
                 demand,
                 demand,
                 curve.size() < 2 ? List.of(demand, demand) : curve);

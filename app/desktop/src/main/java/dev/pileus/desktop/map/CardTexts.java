@@ -34,7 +34,7 @@ final class CardTexts {
         return messages.text("map.processor");
     }
 
-    /// Returns the label for an overloaded member's CPU meter.
+    /// Returns the label for an overloaded member's load meter.
     ///
     /// @param load the load per processor; above 1 when processes wait
     String overload(double load) {

@@ -6,7 +6,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 
-/// A labelled bar that shows a member's CPU or memory usage. It turns amber when nearly full, and
+/// A labelled bar that shows a member's load or memory usage. It turns amber when nearly full, and
 /// red when demand exceeds capacity.
 final class LoadBar extends Pane {
 
