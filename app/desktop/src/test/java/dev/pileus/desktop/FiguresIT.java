@@ -109,6 +109,7 @@ class FiguresIT {
             window.click("#nav-members");
             Desktop.act(() -> window.console().shell().selection().select(new Entity.Member("m2")));
             window.openTab("state");
+            window.awaitSaid("\nThis is "); // the source of the memory figure
             window.showColumns("#table-members", "version", "hardware");
             var version = window.image().server().environment().serverVersion();
             awaitText(

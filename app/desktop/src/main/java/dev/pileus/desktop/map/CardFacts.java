@@ -2,9 +2,10 @@ package dev.pileus.desktop.map;
 
 import dev.pileus.api.Instance;
 import dev.pileus.desktop.cluster.InstanceAddresses;
-import dev.pileus.model.internal.forecast.start.MemoryEstimate;
 import dev.pileus.model.internal.state.ApartRules;
+import dev.pileus.model.internal.state.InstanceMemory;
 import dev.pileus.model.internal.state.MeasuredUsage;
+import dev.pileus.model.internal.state.MemberMemory;
 import dev.pileus.model.internal.status.WhatIf;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
@@ -37,8 +38,14 @@ final class CardFacts {
 
     /// What a card shows below its heading.
     ///
+    /// @param memoryNote the source and the doubt of the memory figure
     /// @param footnote the line after the rows; empty for none
-    record Sheet(Gauge.Reading processor, Gauge.Reading memory, List<Row> rows, String footnote) {}
+    record Sheet(
+            Gauge.Reading processor,
+            Gauge.Reading memory,
+            String memoryNote,
+            List<Row> rows,
+            String footnote) {}
 
     /// An instance's row.
     ///
@@ -123,8 +130,14 @@ final class CardFacts {
                                                     dot.key().equals(marked)
                                                             || ringed.contains(dot.key())))
                                     .toList();
+                    var figure = card.load().flatMap(_ -> MemberMemory.of(image, card.member()));
                     return new Sheet(
-                            processor(card), memory(card), rows, footnote(all.size(), rows.size()));
+                            processor(card),
+                            figure.map(known -> memory(card, known))
+                                    .orElse(Gauge.Reading.unknown(messages)),
+                            figure.map(known -> messages.text(known.explanation())).orElse(""),
+                            rows,
+                            footnote(all.size(), rows.size()));
                 });
     }
 
@@ -189,7 +202,7 @@ final class CardFacts {
 
     /// Returns a virtual machine's size, or what a container uses, or else its limit.
     private String memory(Instance instance) {
-        var limit = MemoryEstimate.limit(instance);
+        var limit = InstanceMemory.limit(instance);
         if (instance.isVirtualMachine() && limit.isPresent()) {
             return messages.quantities().bytes(limit.getAsLong());
         }
@@ -224,16 +237,13 @@ final class CardFacts {
                 curve.size() < 2 ? List.of(demand, demand) : curve);
     }
 
-    private Gauge.Reading memory(CardContent card) {
-        var load = card.load().filter(one -> one.memoryTotal() > 0);
-        if (load.isEmpty()) {
-            return Gauge.Reading.unknown(messages);
-        }
-        long total = load.get().memoryTotal();
-        long used = load.get().memoryUsed();
+    private Gauge.Reading memory(CardContent card, MemberMemory figure) {
+        long total = figure.total();
+        long used = figure.used();
         long after = Math.max(0, used + moves.gain(card.member()));
+        var text = after == used ? texts.memory(total, used) : texts.memory(total, used, after);
         return new Gauge.Reading(
-                after == used ? texts.memory(total, used) : texts.memory(total, used, after),
+                figure.doubt() > 0 ? messages.text("map.memory.atMost", text) : text,
                 (double) used / total,
                 (double) after / total,
                 List.of());

@@ -46,6 +46,7 @@ final class CardList extends Pane {
         listing = newListing;
         processor.show(sheet.processor());
         memory.show(sheet.memory());
+        memory.explain(sheet.memoryNote());
         footnote.setText(sheet.footnote());
         while (rows.size() > sheet.rows().size()) {
             getChildren().remove(rows.removeLast());

@@ -41,6 +41,23 @@ final class Gauge extends Pane {
         getStyleClass().add("gauge");
         curve.setManaged(false);
         getChildren().addAll(label, track, changing, fill, curve, figure);
+        figure.setOnMouseEntered(_ -> installTooltip());
+    }
+
+    /// Sets the tooltip of the figure; empty for none.
+    void explain(String text) {
+        figure.setAccessibleHelp(text);
+    }
+
+    /// Creates the tooltip on hover, since each is a window with its own scene.
+    private void installTooltip() {
+        var text = figure.getAccessibleHelp();
+        if (text == null || text.isEmpty()) {
+            figure.setTooltip(null);
+        } else if (figure.getTooltip() == null) {
+            figure.setTooltip(Widgets.tooltip(""));
+            figure.getTooltip().textProperty().bind(figure.accessibleHelpProperty());
+        }
     }
 
     void show(Reading newReading) {

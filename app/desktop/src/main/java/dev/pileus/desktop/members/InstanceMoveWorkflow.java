@@ -4,6 +4,7 @@ import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.FormWorkflow;
 import dev.pileus.desktop.wizards.Note;
+import dev.pileus.model.internal.state.MemberMemory;
 import dev.pileus.model.members.InstanceMove;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.request.InstanceRequest;
@@ -63,7 +64,10 @@ final class InstanceMoveWorkflow extends FormWorkflow {
     }
 
     private static double used(MemberImage member) {
-        return member.load().map(load -> load.memoryShare()).orElse(1.0);
+        return member.load()
+                .filter(load -> load.memoryTotal() > 0)
+                .map(load -> load.memoryShare())
+                .orElse(1.0);
     }
 
     @Override
@@ -79,10 +83,8 @@ final class InstanceMoveWorkflow extends FormWorkflow {
                         Note.neutral(
                                 "members.move.room",
                                 image.instancesOn(member.name()).size(),
-                                member.load()
-                                        .<Phrase>map(load ->
-                                                new Phrase.Bytes(
-                                                        load.memoryTotal() - load.memoryUsed()))
+                                MemberMemory.of(image, member.name())
+                                        .<Phrase>map(memory -> new Phrase.Bytes(memory.free()))
                                         .orElse(Phrase.verbatim("?"))))
                 .orElseGet(() -> new Note(Tone.DANGER, reason()));
     }

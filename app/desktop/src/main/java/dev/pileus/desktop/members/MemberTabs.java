@@ -10,6 +10,7 @@ import dev.pileus.desktop.inspector.Inspector;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.FactTable;
 import dev.pileus.desktop.wizards.FactTable.Fact;
+import dev.pileus.model.internal.state.MemberMemory;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
@@ -90,7 +91,7 @@ public final class MemberTabs {
     private Node state(String member, Messages messages, Lifetime shown) {
         var host = HostSection.of(context.cluster().hosts(), member, messages, shown);
         if (!context.image().tellsLoad()) {
-            return DetailPage.of(host);
+            return DetailPage.of(host, FactTable.of(messages, memory(member)));
         }
         return DetailPage.of(
                 host,
@@ -101,11 +102,19 @@ public final class MemberTabs {
                         shown,
                         new SimpleStringProperty(member),
                         () -> List.of(context.server().members().state(member)),
-                        state -> FactTable.of(messages, facts(state, messages)),
+                        state -> FactTable.of(messages, facts(member, state, messages)),
                         ""));
     }
 
-    private static List<Fact> facts(MemberState state, Messages messages) {
+    /// Returns the memory figure with its source and its doubt; nothing while it is unknown.
+    private List<Fact> memory(String member) {
+        return MemberMemory.of(context.image(), member).stream()
+                .map(figure -> List.of(used(figure.used(), figure.total()), figure.explanation()))
+                .map(lines -> new Fact("members.state.memory", new Phrase.Joined("\n", lines)))
+                .toList();
+    }
+
+    private List<Fact> facts(String member, MemberState state, Messages messages) {
         var system = state.sysinfo();
         var facts = new ArrayList<Fact>();
         facts.add(
@@ -120,10 +129,7 @@ public final class MemberTabs {
                                 system.loadAverages().stream()
                                         .map("%.2f"::formatted)
                                         .collect(Collectors.joining("  ")))));
-        facts.add(
-                new Fact(
-                        "members.state.memory",
-                        used(system.totalRam() - system.freeRam(), system.totalRam())));
+        facts.addAll(memory(member));
         if (system.totalSwap() > 0) {
             facts.add(
                     new Fact(

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import javafx.event.Event;
+import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
@@ -63,6 +64,30 @@ class MapRowsIT {
                         window.bounds("#card-node1").getHeight()
                                 - window.bounds("#card-node3").getHeight())
                 .isCloseTo(3 * 32, within(0.5));
+    }
+
+    @Test
+    void aFigureThatIncludesACacheSaysSo() {
+        var scene =
+                Scene.of(Software.INCUS_NEWEST, "m1", "m2")
+                        .pool("tank", "zfs")
+                        .add(Guest.running("db").vm().with("limits.memory", "16GiB"));
+        window.show(scene.uses("m1", 80, 0).uses("m2", 4, 0).image());
+        window.photograph("map-rows-cache");
+        assertThat(window.texts("#card-m1 .gauge-figure")).contains("≤ 80 of 128 GiB");
+        var figure =
+                FxThread.ask(() ->
+                        window.scene().getRoot().lookupAll("#card-m1 .gauge-figure").stream()
+                                .map(Label.class::cast)
+                                .filter(label -> label.getText().endsWith("GiB"))
+                                .findFirst()
+                                .orElseThrow());
+
+        robot.moveTo(FxThread.ask(() -> figure.localToScreen(5, 5)));
+        Desktop.settle();
+
+        assertThat(FxThread.ask(() -> figure.getTooltip().getText()))
+                .contains("Up to 64 GiB of it may be the cache of ZFS");
     }
 
     @Test

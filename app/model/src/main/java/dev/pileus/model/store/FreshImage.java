@@ -142,8 +142,7 @@ public final class FreshImage {
         ParallelReads.forEach(jobs, jobs.size(), Job::runUntilInterrupted);
         var threshold = HiddenOutages.threshold(holder.image().server());
         holder.change(draft -> {
-            draft.members(members.images(listedAt, threshold));
-            members.publishSettings(draft);
+            members.publish(draft, listedAt, threshold);
             draft.read(Part.MEMBERS);
             probed.stream()
                     .flatMap(one -> load.undelivered(one.serverName()).stream())

@@ -1,7 +1,6 @@
 package dev.pileus.model.store;
 
 import dev.pileus.api.ClusterMember;
-import dev.pileus.api.Json;
 import dev.pileus.api.MemberState;
 import dev.pileus.api.MemberState.Usage;
 import dev.pileus.api.MemberStatus;
@@ -10,8 +9,9 @@ import dev.pileus.api.Server;
 import dev.pileus.api.StoragePool;
 import dev.pileus.api.UpgradeWait;
 import dev.pileus.client.login.internal.LoginProblem;
+import dev.pileus.model.internal.server.InternalCapabilities;
+import dev.pileus.model.internal.state.MemoryReading;
 import dev.pileus.model.store.MemberImage.MemberLoad;
-import dev.pileus.model.store.MemberReport.PackedJson;
 import dev.pileus.model.store.Trouble.TroubleException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
@@ -26,8 +26,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
 
 /// Polls the load of every member, which also shows whether it answers. Each is read on its own
 /// virtual thread, so that an unresponsive member does not delay the others. Skips members whose
@@ -48,12 +46,6 @@ final class LoadWatch {
     /// interval, in addition to the slower round over all members.
     private static final int MOST_CRITICAL = 40;
 
-    private static final Resources UNKNOWN_HARDWARE =
-            new Resources(
-                    new Resources.Cpu("", 0),
-                    new Resources.Memory(0, 0),
-                    new Resources.Load(0, 0, 0, 0));
-
     private final ClusterSource source;
     private final ClusterImageHolder holder;
     private final MemberObservations book;
@@ -64,7 +56,7 @@ final class LoadWatch {
     private final Semaphore criticalTurns = new Semaphore(AT_ONCE);
     private final Map<String, Instant> started = new HashMap<>();
     private final Set<String> asked = ConcurrentHashMap.newKeySet();
-    private final Map<String, Hardware> hardware = new ConcurrentHashMap<>();
+    private final Map<String, ResourcesReading> hardware = new ConcurrentHashMap<>();
     private final Map<String, Trouble> undelivered = new ConcurrentHashMap<>();
     private final Instant created;
     private Instant nextRound = Instant.MIN;
@@ -165,9 +157,9 @@ final class LoadWatch {
             return;
         }
         try {
-            var load = load(name);
-            load.uptime().ifPresent(uptime -> restarts.uptime(name, uptime));
-            book.loaded(name, load, holder.time().instant());
+            var reading = load(name);
+            reading.load.uptime().ifPresent(uptime -> restarts.uptime(name, uptime));
+            book.loaded(name, reading.load, reading.memorySource, holder.time().instant());
         } catch (TroubleException unread) {
             book.unread(name);
             ping(name);
@@ -230,7 +222,7 @@ final class LoadWatch {
         };
     }
 
-    private MemberLoad load(String name) {
+    private Reading load(String name) {
         Optional<MemberState> state;
         try {
             state = state(name);
@@ -241,15 +233,16 @@ final class LoadWatch {
             }
             // The state includes the usage of each pool, and so waits for a slow or hung Ceph.
             return ofHardware(
-                    resources(name, true),
+                    resources(name, Optional.empty()),
                     pools(name, pool -> !image.capabilities().isShared(pool)));
         }
-        var load =
+        var reading =
                 state.isEmpty()
-                        ? ofHardware(resources(name, true), pools(name, _ -> true))
-                        : combine(state.get(), resourcesIfAllowed(name));
-        var document = Optional.ofNullable(hardware.get(name)).map(Hardware::document);
-        return load.with(new MemberReport(state, document));
+                        ? ofHardware(resources(name, Optional.empty()), pools(name, _ -> true))
+                        : combine(state.get(), resourcesIfAllowed(name, state.get()));
+        var document = Optional.ofNullable(hardware.get(name)).map(ResourcesReading::document);
+        return new Reading(
+                reading.load.with(new MemberReport(state, document)), reading.memorySource);
     }
 
     /// Reads the usage of each pool, for servers that do not report the member state, such as LXD
@@ -267,11 +260,11 @@ final class LoadWatch {
 
     /// Returns the member's resources, or zeros if they cannot be read, e.g. by a restricted
     /// client.
-    private Resources resourcesIfAllowed(String name) {
+    private Resources resourcesIfAllowed(String name, MemberState state) {
         try {
-            return resources(name, false);
+            return resources(name, Optional.of(state.sysinfo()));
         } catch (TroubleException refused) {
-            return UNKNOWN_HARDWARE;
+            return ResourcesReading.UNKNOWN;
         }
     }
 
@@ -289,61 +282,73 @@ final class LoadWatch {
         }
     }
 
-    private Resources resources(String name, boolean anew) {
+    /// Returns a member's resources. Without a state they are its only figures, and are not cached.
+    private Resources resources(String name, Optional<MemberState.SystemInfo> state) {
         var now = holder.time().instant();
         var known = hardware.get(name);
-        if (!anew && known != null && now.isBefore(known.readAt.plus(HARDWARE_AGE))) {
-            return known.resources;
+        boolean suspect = capabilities().mayRepeatResources();
+        if (state.isPresent() && known != null && now.isBefore(known.readAt().plus(HARDWARE_AGE))) {
+            return known.current(suspect);
         }
-        var document = source.resourcesAsJson(name, timeout);
-        var resources = resourcesIn(document);
-        hardware.put(name, new Hardware(resources, PackedJson.of(document), now));
-        return resources;
+        var reading =
+                ResourcesReading.of(
+                        source.resourcesAsJson(name, timeout),
+                        now,
+                        Optional.ofNullable(known),
+                        state);
+        hardware.put(name, reading);
+        return reading.current(suspect);
     }
 
-    private static Resources resourcesIn(JsonNode document) {
-        try {
-            return Json.mapper().treeToValue(document, Resources.class);
-        } catch (JacksonException unreadable) {
-            return UNKNOWN_HARDWARE;
-        }
+    private InternalCapabilities capabilities() {
+        return new InternalCapabilities(holder.image().server());
     }
 
-    /// Builds a member's load from its state and its resources. Prefers the memory figures of the
-    /// resources, since the member state counts the page cache as used.
-    private static MemberLoad combine(MemberState state, Resources resources) {
+    /// Builds a member's load from its state and its resources.
+    private Reading combine(MemberState state, Resources resources) {
         var system = state.sysinfo();
         var averages = system.loadAverages();
-        var memory = resources.memory();
-        var known = memory.total() > 0;
-        return new MemberLoad(
-                averages.isEmpty()
-                        ? OptionalDouble.empty()
-                        : OptionalDouble.of(averages.getFirst()),
-                resources.cpu().total(),
-                known ? memory.used() : system.totalRam() - system.freeRam(),
-                known ? memory.total() : system.totalRam(),
-                Optional.of(Duration.ofSeconds(system.uptime())),
-                state.storagePools().entrySet().stream()
-                        .collect(
-                                Collectors.toMap(
-                                        Map.Entry::getKey, pool -> pool.getValue().space())));
+        var memory =
+                MemoryReading.of(
+                        resources.memory(),
+                        Optional.of(system),
+                        capabilities().countsSharedMemory());
+        var figures =
+                new MemberLoad(
+                        averages.isEmpty()
+                                ? OptionalDouble.empty()
+                                : OptionalDouble.of(averages.getFirst()),
+                        resources.cpu().total(),
+                        memory.used(),
+                        memory.total(),
+                        Optional.of(Duration.ofSeconds(system.uptime())),
+                        state.storagePools().entrySet().stream()
+                                .collect(
+                                        Collectors.toMap(
+                                                Map.Entry::getKey,
+                                                pool -> pool.getValue().space())));
+        return new Reading(figures, memory.source());
     }
 
     /// Derives the load from the resources alone. A process count of 0 means that the server
     /// reports no load average.
-    private static MemberLoad ofHardware(Resources resources, Map<String, Usage> pools) {
+    private Reading ofHardware(Resources resources, Map<String, Usage> pools) {
         var load = resources.load();
-        return new MemberLoad(
-                load.processes() == 0
-                        ? OptionalDouble.empty()
-                        : OptionalDouble.of(load.average1Min()),
-                resources.cpu().total(),
-                resources.memory().used(),
-                resources.memory().total(),
-                Optional.empty(),
-                pools);
+        var memory =
+                MemoryReading.of(
+                        resources.memory(), Optional.empty(), capabilities().countsSharedMemory());
+        var figures =
+                new MemberLoad(
+                        load.processes() == 0
+                                ? OptionalDouble.empty()
+                                : OptionalDouble.of(load.average1Min()),
+                        resources.cpu().total(),
+                        memory.used(),
+                        memory.total(),
+                        Optional.empty(),
+                        pools);
+        return new Reading(figures, memory.source());
     }
 
-    private record Hardware(Resources resources, PackedJson document, Instant readAt) {}
+    private record Reading(MemberLoad load, MemoryReading.Source memorySource) {}
 }

@@ -129,8 +129,8 @@ public record MemberImage(
     ///
     /// @param load one-minute load average; empty if the server does not report it (LXD 5.0)
     /// @param processors hardware threads; 0 while unknown
-    /// @param memoryUsed bytes
-    /// @param memoryTotal bytes
+    /// @param memoryUsed bytes, including virtual machines; on some servers also including caches
+    /// @param memoryTotal bytes; 0 while unknown
     /// @param uptime of the host, if the server reports it
     /// @param pools the usage of each storage pool in bytes, if the server reports it
     /// @param report the API responses from which these figures come

@@ -1,8 +1,13 @@
 package dev.pileus.model.store;
 
 import dev.pileus.api.ClusterMember;
+import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
+import dev.pileus.model.internal.state.InstanceMemory;
 import dev.pileus.model.internal.state.MemberConfigs;
+import dev.pileus.model.internal.state.MemberMemory;
+import dev.pileus.model.internal.state.MemoryReading;
+import dev.pileus.model.internal.state.MemoryReading.Source;
 import dev.pileus.model.store.MemberImage.LoadSample;
 import dev.pileus.model.store.MemberImage.MemberLoad;
 import java.time.Duration;
@@ -14,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps the member list with each member's load, load history and reachability. Thread-safe.
@@ -62,8 +68,8 @@ final class MemberObservations {
         return members;
     }
 
-    synchronized void loaded(String name, MemberLoad load, Instant at) {
-        update(name, page -> page.loaded(load, at));
+    synchronized void loaded(String name, MemberLoad load, Source memorySource, Instant at) {
+        update(name, page -> page.loaded(load, memorySource, at));
     }
 
     /// Stores the server settings with which a member has answered.
@@ -80,8 +86,41 @@ final class MemberObservations {
         return pages.containsKey(name) && page(name).configured.isBefore(now.minus(SETTINGS_AGE));
     }
 
+    /// Puts the members into an image, with their settings and the sources of their memory figures.
+    ///
+    /// @return the members, as of [#images]
+    synchronized List<MemberImage> publish(
+            ClusterImageDraft draft, Instant now, Duration threshold) {
+        var sources = new HashMap<String, Source>();
+        pages.forEach((name, page) -> sources.put(name, page.memorySource));
+        var images = images(now, threshold);
+        if (sources.containsValue(Source.LIMITS_ADDED)) {
+            var residents =
+                    draft.instances().stream().collect(Collectors.groupingBy(Instance::location));
+            images = images.stream().map(member -> withMachines(member, residents)).toList();
+        }
+        draft.members(images);
+        draft.observe(new MemoryReading.Sources(sources));
+        publishSettings(draft);
+        return images;
+    }
+
+    /// Adds the virtual machines that a reading lacks. That is not done when the load is read,
+    /// since the list of instances may arrive later.
+    private MemberImage withMachines(MemberImage member, Map<String, List<Instance>> residents) {
+        if (page(member.name()).memorySource != Source.LIMITS_ADDED || member.load().isEmpty()) {
+            return member;
+        }
+        var load = member.load().get();
+        long machines =
+                InstanceMemory.sharedByMachines(
+                        residents.getOrDefault(member.name(), List.of()), load.memoryTotal());
+        return MemberMemory.grown(
+                member, Math.min(machines, load.memoryTotal() - load.memoryUsed()));
+    }
+
     /// Adds the members' own settings to an image, once any are known.
-    synchronized void publishSettings(ClusterImageDraft draft) {
+    private void publishSettings(ClusterImageDraft draft) {
         var all = new HashMap<String, Map<String, String>>();
         pages.forEach((name, page) -> all.put(name, page.settings));
         if (!all.values().stream().allMatch(Map::isEmpty)) {
@@ -179,6 +218,7 @@ final class MemberObservations {
     private static final class Page {
         private final Deque<LoadSample> history = new ArrayDeque<>();
         private @Nullable MemberLoad load;
+        private Source memorySource = Source.RESOURCES;
         private final MemberEvidence evidence = new MemberEvidence();
         private Map<String, String> settings = Map.of();
         private Instant configured = Instant.MIN;
@@ -199,8 +239,9 @@ final class MemberObservations {
             named = other;
         }
 
-        private void loaded(MemberLoad now, Instant at) {
+        private void loaded(MemberLoad now, Source source, Instant at) {
             load = now;
+            memorySource = source;
             evidence.answered(at);
             if (now.processors() > 0) {
                 // Samples the load average per processor, uncapped: a cap at 1 would hide an

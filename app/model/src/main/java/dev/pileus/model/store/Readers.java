@@ -87,13 +87,11 @@ final class Readers implements AutoCloseable {
 
     private void publishMembers(ClusterImageDraft draft) {
         var threshold = HiddenOutages.threshold(holder.image().server());
-        var images = members.images(holder.time().instant(), threshold);
+        var images = members.publish(draft, holder.time().instant(), threshold);
         if (images.stream().anyMatch(this::answersAgain)) {
             // A daemon raises and resolves its warnings when it starts, and no event reports that.
             ask(Part.WARNINGS);
         }
-        draft.members(images);
-        members.publishSettings(draft);
     }
 
     private boolean answersAgain(MemberImage member) {

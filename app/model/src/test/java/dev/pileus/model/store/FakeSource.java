@@ -50,6 +50,10 @@ final class FakeSource implements ClusterSource {
     volatile List<Instance> instances = List.of();
     volatile List<Operation> operations = List.of();
     volatile List<StoragePool> pools = List.of();
+
+    /// Recorded answers that replace the made-up ones: `server`, `state` and `resources`.
+    final Map<String, JsonNode> recorded = new ConcurrentHashMap<>();
+
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
 
     int count(String what) {
@@ -77,6 +81,9 @@ final class FakeSource implements ClusterSource {
     @Override
     public Server server() {
         asked("server");
+        if (recorded.containsKey("server")) {
+            return Json.mapper().treeToValue(recorded.get("server"), Server.class);
+        }
         return Json.mapper().convertValue(Map.of("api_extensions", extensions), Server.class);
     }
 
@@ -171,6 +178,9 @@ final class FakeSource implements ClusterSource {
             throw new TroubleException(
                     Trouble.refused(404, "not found"), new IllegalStateException(member));
         }
+        if (recorded.containsKey("state")) {
+            return Json.mapper().treeToValue(recorded.get("state"), MemberState.class);
+        }
         var system = new MemberState.SystemInfo(60, List.of(1.0), 100, 20, 0, 0, 0, 0, 5);
         return new MemberState(system, Map.of());
     }
@@ -179,6 +189,9 @@ final class FakeSource implements ClusterSource {
     public Resources resources(String member, Duration timeout) {
         asked("resources");
         asked("resources " + member);
+        if (recorded.containsKey("resources")) {
+            return Json.mapper().treeToValue(recorded.get("resources"), Resources.class);
+        }
         return new Resources(
                 new Resources.Cpu("x86_64", 4),
                 new Resources.Memory(30, 100),

@@ -9,6 +9,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.client.ClientSettings;
 import dev.pileus.client.ServerClient;
+import dev.pileus.model.internal.state.HeldMemory;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.OwnCluster;
@@ -89,6 +90,33 @@ class LiveClusterIT {
                 assertThat(load.load().isPresent()).isEqualTo(tellsLoad());
                 assertThat(live.image().members().getFirst().loadHistory().isEmpty())
                         .isNotEqualTo(tellsLoad());
+            }
+        }
+
+        @Test
+        void measuresTheTmpfsOfAContainerOnAnotherMember() throws InterruptedException {
+            cluster.launch("held", "m2");
+            try (var client = Peers.overSocket(cluster, "m1");
+                    var live = read(client)) {
+                cluster.client(
+                        "exec",
+                        "held",
+                        "--",
+                        "sh",
+                        "-ec",
+                        "mkdir /held; mount -t tmpfs none /held; for f in /held/f /cached; do"
+                                + " dd if=/dev/zero of=$f bs=1M count=32; done");
+                var held = live.image().instance(new InstanceKey("default", "held")).orElseThrow();
+
+                var bytes = HeldMemory.of(HeldMemory.measure(client, live.image()), held);
+
+                if (client.instances().state("default", "held").memory().usage() > 0) {
+                    assertThat(bytes.orElseThrow()).isBetween(32L << 20, 48L << 20);
+                } else {
+                    assertThat(bytes).as("Incus 7 under cgroup v1").isEmpty();
+                }
+            } finally {
+                cluster.client("delete", "-f", "held");
             }
         }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Json;
+import dev.pileus.model.internal.state.MemoryReading;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -88,6 +89,7 @@ class MemberObservationsTest {
                 "m1",
                 new MemberImage.MemberLoad(
                         OptionalDouble.of(20), 2, 0, 0, Optional.empty(), Map.of()),
+                MemoryReading.Source.RESOURCES,
                 Instant.EPOCH);
 
         assertThat(book.images(Instant.EPOCH, THRESHOLD).getFirst().loadHistory())

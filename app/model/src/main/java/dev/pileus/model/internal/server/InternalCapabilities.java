@@ -66,6 +66,20 @@ public record InternalCapabilities(Server server) {
         return server.product() == Product.PILEUS;
     }
 
+    /// Returns whether the resources count shared memory as used, as those of Incus 7.0.2 do. No
+    /// extension announces that; this one is the newest of that release.
+    public boolean countsSharedMemory() {
+        return server.product() == Product.PILEUS
+                || (server.product() == Product.INCUS && server.has("network_allocations_project"));
+    }
+
+    /// Returns whether the release may repeat an old answer about its resources until it restarts.
+    /// A single answer does not show its age, so only the version can tell.
+    public boolean mayRepeatResources() {
+        return server.product() == Product.INCUS
+                && server.environment().serverVersion().matches("6\\.(0\\.[45]|1[0-7])(\\D.*)?");
+    }
+
     /// Returns whether a volume of a restricted project can be copied to another member.
     public boolean movesRestrictedVolumes() {
         return server.product() != Product.LXD;

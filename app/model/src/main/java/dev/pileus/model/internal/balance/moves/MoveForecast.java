@@ -10,6 +10,7 @@ import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.internal.state.ApartRules;
 import dev.pileus.model.internal.state.MeasuredUsage;
 import dev.pileus.model.internal.state.MeasuredUsage.Sample;
+import dev.pileus.model.internal.state.MemberMemory;
 import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.internal.state.PlacementGroups;
 import dev.pileus.model.members.InstanceMove;
@@ -19,7 +20,6 @@ import dev.pileus.model.scriptlet.ScriptletSetup;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
-import dev.pileus.model.store.MemberImage.MemberLoad;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.ArrayList;
@@ -213,7 +213,7 @@ public final class MoveForecast {
                 image.server(),
                 image.cluster(),
                 members.stream()
-                        .map(one -> grown(one, growth.getOrDefault(one.name(), 0L)))
+                        .map(one -> MemberMemory.grown(one, growth.getOrDefault(one.name(), 0L)))
                         .toList(),
                 image.groups(),
                 instances.map(one -> moved.getOrDefault(InstanceKey.of(one), one)).toList(),
@@ -223,30 +223,6 @@ public final class MoveForecast {
                 image.unread(),
                 image.definitions(),
                 image.pending());
-    }
-
-    private static MemberImage grown(MemberImage member, long bytes) {
-        if (bytes == 0) {
-            return member;
-        }
-        var load =
-                member.load()
-                        .map(old ->
-                                new MemberLoad(
-                                        old.load(),
-                                        old.processors(),
-                                        old.memoryUsed() + bytes,
-                                        old.memoryTotal(),
-                                        old.uptime(),
-                                        old.pools(),
-                                        old.report()));
-        return new MemberImage(
-                member.member(),
-                load,
-                member.loadHistory(),
-                member.silentSince(),
-                member.reachability(),
-                member.otherLeader());
     }
 
     private static Instance relocated(Instance old, String member) {

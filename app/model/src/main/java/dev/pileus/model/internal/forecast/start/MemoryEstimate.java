@@ -1,12 +1,13 @@
 package dev.pileus.model.internal.forecast.start;
 
+import static dev.pileus.model.internal.state.InstanceMemory.limit;
+
 import dev.pileus.api.Instance;
-import dev.pileus.base.internal.Sizes;
 import dev.pileus.model.internal.state.MeasuredUsage;
+import dev.pileus.model.internal.state.MemberMemory;
+import dev.pileus.model.internal.state.MemoryReading.Source;
 import dev.pileus.model.plan.InstancePrediction;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.MemberImage;
-import dev.pileus.model.store.MemberImage.MemberLoad;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,14 +17,13 @@ import java.util.OptionalLong;
 /// Estimates the memory that members have free, and that instances need on another member, in
 /// bytes. Not thread-safe.
 public final class MemoryEstimate {
-    private static final long MACHINE_DEFAULT = 1L << 30;
-
-    /// Caps a limit, so that sums of limits cannot overflow.
-    private static final long LARGEST = 1L << 48;
+    /// The text key of the reason that memory is short unless a cache shrinks.
+    public static final String SHORT_OR_CACHED = "health.room.cache";
 
     private final ClusterImage image;
     private final Map<String, List<Instance>> residents;
     private final Map<String, Shares> shares = new HashMap<>();
+    private final Map<String, Optional<MemberMemory>> figures = new HashMap<>();
 
     /// How the memory in use on a member is divided among its containers.
     ///
@@ -41,14 +41,12 @@ public final class MemoryEstimate {
 
     /// Returns the free memory of a member; empty if it does not report it.
     public OptionalLong free(String member) {
-        return load(member).stream()
-                .mapToLong(one -> Math.max(0, one.memoryTotal() - one.memoryUsed()))
-                .findFirst();
+        return of(member).stream().mapToLong(MemberMemory::free).findFirst();
     }
 
-    /// Returns whether any member reports its memory.
+    /// Returns whether any member reports its load, with or without its memory.
     boolean isReported() {
-        return image.members().stream().anyMatch(one -> load(one.name()).isPresent());
+        return image.members().stream().anyMatch(member -> member.load().isPresent());
     }
 
     /// Returns whether [#needed] is a mere share of the member's memory in use, since the instance
@@ -57,6 +55,16 @@ public final class MemoryEstimate {
         return instance.isUp()
                 && MeasuredUsage.of(image, instance).memory() == 0
                 && limit(instance).isEmpty();
+    }
+
+    /// Returns whether [#needed] may include some of the cache that its member counts as used.
+    public boolean mayIncludeCache(Instance instance) {
+        boolean pageCache =
+                of(instance.location())
+                        .filter(figure -> figure.source() == Source.STATE)
+                        .isPresent();
+        return !instance.isVirtualMachine()
+                && (pageCache || MeasuredUsage.of(image, instance).memory() == 0);
     }
 
     /// Returns the full limit for a virtual machine. A running container needs what it was measured
@@ -74,10 +82,9 @@ public final class MemoryEstimate {
         if (measured > 0) {
             // The figure of an instance includes its page cache, that of a member does not.
             return Math.min(
-                    measured,
-                    load(instance.location()).map(MemberLoad::memoryUsed).orElse(measured));
+                    measured, of(instance.location()).map(MemberMemory::used).orElse(measured));
         }
-        if (limit.isPresent() && load(instance.location()).isEmpty()) {
+        if (limit.isPresent() && of(instance.location()).isEmpty()) {
             return limit.getAsLong();
         }
         var share = shares.computeIfAbsent(instance.location(), this::shares);
@@ -93,7 +100,7 @@ public final class MemoryEstimate {
                 residents.getOrDefault(member, List.of()).stream().filter(Instance::isUp).toList();
         var moving = running.stream().filter(one -> prediction.hindrance(one).isEmpty()).toList();
         var sharing = moving.isEmpty() ? running : moving;
-        long used = load(member).map(MemberLoad::memoryUsed).orElse(0L);
+        long used = of(member).map(MemberMemory::used).orElse(0L);
         long unlimited = sharing.stream().filter(one -> limit(one).isEmpty()).count();
         long limits = sharing.stream().mapToLong(one -> limit(one).orElse(0)).sum();
         return new Shares(
@@ -103,21 +110,10 @@ public final class MemoryEstimate {
                         used / Math.max(1, sharing.size())));
     }
 
-    private Optional<MemberLoad> load(String member) {
-        return image.member(member)
-                .flatMap(MemberImage::load)
-                .filter(load -> load.memoryTotal() > 0);
-    }
-
-    /// Returns `limits.memory` in bytes, or 1 GiB for a virtual machine without it; empty for a
-    /// container without it, or if it is a percentage.
-    public static OptionalLong limit(Instance instance) {
-        var text = instance.setting("limits.memory");
-        if (text.isEmpty()) {
-            return instance.isVirtualMachine()
-                    ? OptionalLong.of(MACHINE_DEFAULT)
-                    : OptionalLong.empty();
-        }
-        return Sizes.parse(text).stream().map(bytes -> Math.min(bytes, LARGEST)).findFirst();
+    /// Returns a member's memory; empty if it does not report it.
+    public Optional<MemberMemory> of(String member) {
+        return figures.computeIfAbsent(
+                member,
+                _ -> MemberMemory.of(image, member, residents.getOrDefault(member, List.of())));
     }
 }

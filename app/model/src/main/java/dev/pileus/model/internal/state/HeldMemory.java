@@ -1,0 +1,109 @@
+package dev.pileus.model.internal.state;
+
+import dev.pileus.api.Instance;
+import dev.pileus.client.ClientException;
+import dev.pileus.client.ServerApi;
+import dev.pileus.client.Timeouts;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.store.MemberImage.MemberLoad;
+import dev.pileus.model.store.ParallelReads;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The bytes that containers hold, and that a move therefore frees. Unlike [MeasuredUsage] it
+/// leaves out the page cache. It comes from the members' metrics, which are costly and read only on
+/// demand.
+public record HeldMemory(Map<InstanceKey, Long> containers) {
+    private static final Logger LOG = LoggerFactory.getLogger(HeldMemory.class);
+    private static final int AT_ONCE = 8;
+    private static final Duration METRICS_TIMEOUT = Duration.ofSeconds(20);
+    private static final Pattern LINE =
+            Pattern.compile(
+                    "(?m)^(?:incus|lxd)_memory_(MemTotal|MemFree|Cached|Shmem)_bytes"
+                            + "\\{.*\\bname=\"([^\"]*)\".*\\bproject=\"([^\"]*)\".*}"
+                            + " (\\d+(?:\\.\\d+)?(?:e\\+\\d+)?)$");
+
+    public HeldMemory {
+        containers = Map.copyOf(containers);
+    }
+
+    /// Returns what an instance holds: nothing if it is stopped, and its size if it is a virtual
+    /// machine. Empty for a running container that was not measured.
+    public static OptionalLong of(ClusterImage image, Instance instance) {
+        if (!instance.isUp()) {
+            return OptionalLong.of(0);
+        }
+        if (instance.isVirtualMachine()) {
+            var load = image.member(instance.location()).flatMap(MemberImage::load);
+            long total = load.map(MemberLoad::memoryTotal).orElse(0L);
+            return OptionalLong.of(InstanceMemory.machineSize(instance, total));
+        }
+        return Observations.of(image)
+                .get(HeldMemory.class)
+                .map(held -> held.containers.get(InstanceKey.of(instance)))
+                .map(OptionalLong::of)
+                .orElse(OptionalLong.empty());
+    }
+
+    /// Returns the image with its containers measured; blocks for one request per member that runs
+    /// any. The containers of a member that fails or refuses stay unmeasured.
+    public static ClusterImage measure(ServerApi api, ClusterImage image)
+            throws InterruptedException {
+        var members =
+                image.instances().stream()
+                        .filter(instance -> instance.isUp() && !instance.isVirtualMachine())
+                        .map(Instance::location)
+                        .filter(name -> image.member(name).filter(MemberImage::answers).isPresent())
+                        .collect(Collectors.toSet());
+        var direct =
+                api.only(api.firstEndpoint())
+                        .within(new Timeouts(METRICS_TIMEOUT, METRICS_TIMEOUT, METRICS_TIMEOUT));
+        var containers = new ConcurrentHashMap<InstanceKey, Long>();
+        ParallelReads.forEach(members, AT_ONCE, member -> containers.putAll(read(direct, member)));
+        return Observations.add(image, new HeldMemory(containers));
+    }
+
+    private static Map<InstanceKey, Long> read(ServerApi api, String member) {
+        try {
+            return parse(api.server().metrics(member, ""));
+        } catch (ClientException failed) {
+            LOG.debug("Cannot read the metrics of {}: {}", member, failed.getMessage());
+            return Map.of();
+        }
+    }
+
+    static Map<InstanceKey, Long> parse(String metrics) {
+        var gauges = new HashMap<InstanceKey, Map<String, Double>>();
+        for (var line : LINE.matcher(metrics).results().toList()) {
+            gauges.computeIfAbsent(
+                            new InstanceKey(line.group(3), line.group(2)), _ -> new HashMap<>())
+                    .put(line.group(1), Double.valueOf(line.group(4)));
+        }
+        var held = new HashMap<InstanceKey, Long>();
+        gauges.forEach(
+                (key, values) -> withoutCache(values).ifPresent(bytes -> held.put(key, bytes)));
+        return held;
+    }
+
+    /// Returns empty for the gaps and zeros of a server that cannot read the control group.
+    private static OptionalLong withoutCache(Map<String, Double> gauges) {
+        var total = gauges.get("MemTotal");
+        var free = gauges.get("MemFree");
+        var cached = gauges.get("Cached");
+        if (total == null || free == null || cached == null || free >= total) {
+            return OptionalLong.empty();
+        }
+        // The kernel counts shared memory and tmpfs as cached, but cannot drop them.
+        double droppable = cached - gauges.getOrDefault("Shmem", 0.0);
+        return OptionalLong.of((long) Math.max(0, total - free - droppable));
+    }
+}
