@@ -5,6 +5,7 @@ import dev.pileus.api.StatusCode;
 import dev.pileus.api.UpgradeWait;
 import dev.pileus.model.internal.forecast.MemoryPacking;
 import dev.pileus.model.internal.forecast.start.MemoryEstimate;
+import dev.pileus.model.internal.state.MemberMemory;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.EligibleMembers;
 import dev.pileus.model.plan.InstancePrediction;
@@ -14,6 +15,7 @@ import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -153,7 +155,34 @@ final class HeadroomEstimate {
             return unmeasured.isEmpty() ? new Headroom.Fits(spare, staying) : untold(unmeasured);
         }
         var untold = all.untold().stream().filter(name -> !leaving.contains(name)).toList();
-        return untold.isEmpty() ? new Headroom.Lacks(missing) : untold(untold);
+        return untold.isEmpty() ? lacking(missing, all, demands.values(), leaving) : untold(untold);
+    }
+
+    /// Reports a lack as certain only if no cache can explain it. A cache takes room on a target,
+    /// and raises the estimates for the containers on a source.
+    private Headroom lacking(
+            long missing, Targets among, Collection<Demand> demands, Set<String> leaving) {
+        var sources =
+                demands.stream()
+                        .flatMap(demand -> demand.instances.stream())
+                        .filter(memory::mayIncludeCache)
+                        .map(Instance::location);
+        var doubtful =
+                Stream.concat(
+                                among.members().stream().filter(name -> !leaving.contains(name)),
+                                sources)
+                        .distinct()
+                        .flatMap(name -> memory.of(name).stream())
+                        .filter(figure -> figure.doubt() > 0)
+                        .toList();
+        if (missing > doubtful.stream().mapToLong(MemberMemory::doubt).sum()) {
+            return new Headroom.Lacks(missing);
+        }
+        return new Headroom.Unknown(
+                Phrase.of(
+                        MemoryEstimate.SHORT_OR_CACHED,
+                        new Phrase.Bytes(missing),
+                        doubtful.getFirst().cache()));
     }
 
     private Targets targets(Map<EligibleMembers.Needs, Demand> demands) {

@@ -2,6 +2,7 @@ package dev.pileus.model.rolling;
 
 import dev.pileus.model.health.Headroom;
 import dev.pileus.model.internal.forecast.start.JointEvacuation;
+import dev.pileus.model.internal.forecast.start.MemoryEstimate;
 import dev.pileus.model.internal.forecast.start.ReplicaMove;
 import dev.pileus.model.internal.forecast.start.ReplicaStops;
 import dev.pileus.model.internal.forecast.start.StartRisk;
@@ -210,15 +211,20 @@ final class CapacityRules {
     }
 
     private static Warning memoryWarning(List<String> leaving, Headroom room) {
+        // Waiting does not settle a lack that a cache may explain, so it is accepted like any lack.
+        boolean cached =
+                room.detail() instanceof Phrase.Keyed(var key, _)
+                        && key.equals(MemoryEstimate.SHORT_OR_CACHED);
+        var kind = cached ? Headroom.Lacks.class : room.getClass();
         return new Warning(
                 new Remark(
                         Tone.CAUTION,
                         Phrase.of("rollingrun.caution.memory", Names.of(leaving)),
                         room.detail()),
                 leaving.stream()
-                        .map(name -> "memory " + room.getClass().getSimpleName() + " " + name)
+                        .map(name -> "memory " + kind.getSimpleName() + " " + name)
                         .collect(Collectors.toSet()),
-                room instanceof Headroom.Unknown);
+                room instanceof Headroom.Unknown && !cached);
     }
 
     static boolean migrates(RollingRequest request) {

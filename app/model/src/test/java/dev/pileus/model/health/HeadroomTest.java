@@ -54,6 +54,21 @@ class HeadroomTest {
     }
 
     @Test
+    void aLackThatTheZfsCacheMayExplainIsNotCertain() {
+        cluster.pools.add(HealthScene.pool("tank", "zfs", "Created"));
+        cluster.scene.add(Guest.running("a").vm().with("limits.memory", "28GiB"));
+        assertThat(without("m1")).isInstanceOf(Headroom.Unknown.class);
+        assertThat(said(without("m1").detail())).contains("may lack up to 4", "the cache of ZFS");
+
+        for (var member : List.of("m2", "m3")) {
+            cluster.scene.add(
+                    Guest.running("on-" + member).on(member).vm().with("limits.memory", "7GiB"));
+        }
+
+        assertThat(without("m1")).isEqualTo(new Headroom.Lacks(4 * GIB));
+    }
+
+    @Test
     void roomThatIsSplitAmongMembersTakesNoWholeInstance() {
         for (var name : List.of("a", "b", "c")) {
             cluster.scene.add(Guest.running(name).vm().with("limits.memory", "15GiB"));

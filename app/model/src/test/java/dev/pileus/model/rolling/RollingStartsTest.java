@@ -39,6 +39,19 @@ class RollingStartsTest {
     }
 
     @Test
+    void aLackThatACacheMayExplainIsACautionThatNamesIt() {
+        scene.pool("tank", "zfs")
+                .add(Guest.running("db").vm().with("limits.memory", "32GiB"))
+                .uses("m1", 40, 0)
+                .uses("m2", 120, 0)
+                .uses("m3", 120, 0);
+
+        assertThat(plan().obstacles()).isEmpty();
+        assertThat(FakeConsole.texts(plan().cautions()))
+                .contains("since the cache of ZFS counts as used");
+    }
+
+    @Test
     void aForwardThatStaysBehindIsACaution() {
         scene.network("br", "bridge")
                 .add(
