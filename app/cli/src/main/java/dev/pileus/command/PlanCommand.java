@@ -3,6 +3,7 @@ package dev.pileus.command;
 import dev.pileus.api.Project;
 import dev.pileus.model.internal.balance.BalanceLimits;
 import dev.pileus.model.internal.balance.Balancer;
+import dev.pileus.model.internal.state.HeldMemory;
 import dev.pileus.model.internal.wiring.Contexts;
 import dev.pileus.model.plan.EvacuationMode;
 import dev.pileus.model.plan.RestoreMode;
@@ -161,7 +162,8 @@ final class PlanCommand {
         protected int run(Invocation invocation) throws InterruptedException {
             try (var cluster = connect.openToRead(invocation)) {
                 var image = ClusterReading.fresh(cluster, invocation);
-                var proposal = Balancer.propose(image, new BalanceLimits(maxMoves, liveOnly));
+                var measured = HeldMemory.measure(cluster.connection().api(), image);
+                var proposal = Balancer.propose(measured, new BalanceLimits(maxMoves, liveOnly));
                 var summary =
                         new Phrase.Joined(" ", List.of(proposal.headline(), proposal.detail()));
                 if (proposal.moves().isEmpty()) {

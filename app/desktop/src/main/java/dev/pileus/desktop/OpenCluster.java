@@ -62,6 +62,7 @@ import dev.pileus.model.history.ClusterRecording;
 import dev.pileus.model.history.History;
 import dev.pileus.model.history.HistoryFolder;
 import dev.pileus.model.internal.planning.Sources;
+import dev.pileus.model.internal.state.HeldMemory;
 import dev.pileus.model.operations.OperationBoard;
 import dev.pileus.model.store.Intervals;
 import dev.pileus.model.store.Link;
@@ -171,7 +172,11 @@ final class OpenCluster implements AutoCloseable {
         RepairActions.offer(context, services.book().directory(), services.time());
         CertificateActions.offer(context, services);
         new TimeSlider(shell, shown, map, recorded).offer(services.time(), tasks, lifetime);
-        map.offerBalance(tasks, plans::propose, lifetime);
+        map.offerBalance(
+                tasks,
+                image -> HeldMemory.measure(connection.api(), image),
+                plans::propose,
+                lifetime);
         shell.views().add(map.view(), lifetime);
         map.offerRaft(lifetime);
         new FormationActions(context).offer();

@@ -42,6 +42,9 @@ final class FixedAnswers {
 
     private static final List<Integer> KIND_GIB = List.of(2, 8, 3, 1, 6);
 
+    private static final Pattern MEMORY_GAUGE =
+            Pattern.compile("(?m)^(\\w+_memory_(\\w+)_bytes\\{.*name=\"([^\"]*)\".*}) .*");
+
     /// Maps real image fingerprints, which depend on the host's busybox, to fixed ones.
     private final Map<String, String> fingerprints = new LinkedHashMap<>();
 
@@ -93,6 +96,20 @@ final class FixedAnswers {
         return answer.toString();
     }
 
+    /// Returns the metrics with the same memory for each instance as its fixed state has.
+    static String metrics(String text) {
+        return MEMORY_GAUGE
+                .matcher(text)
+                .replaceAll(line ->
+                        line.group(2).equals("MemTotal")
+                                ? "$1 " + KIND_GIB.get(kind(line.group(3))) * GIB
+                                : "$1 0");
+    }
+
+    private static int kind(String instance) {
+        return Math.max(0, KINDS.indexOf(instance.split("-", 2)[0]));
+    }
+
     private static JsonNode fixed(String target, JsonNode metadata) {
         var path = target.split("\\?", 2)[0];
         if (path.matches("/1.0/storage-pools/[^/]+/resources")) {
@@ -142,7 +159,7 @@ final class FixedAnswers {
         if (!(node instanceof ObjectNode state)) {
             return;
         }
-        int kind = Math.max(0, KINDS.indexOf(name.split("-", 2)[0]));
+        int kind = kind(name);
         state.set("memory", tree(Map.of("usage", KIND_GIB.get(kind) * GIB)));
         state.set("cpu", tree(Map.of("usage", 3_000_000_000L)));
         state.set("disk", tree(Map.of()));

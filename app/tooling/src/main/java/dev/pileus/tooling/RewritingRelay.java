@@ -77,8 +77,12 @@ final class RewritingRelay {
         var body = in.readAllBytes();
         var headers = new ArrayList<>(head.without("connection"));
         headers.add("Connection: close");
-        if (body.length > 0 && head.header("content-type").orElse("").contains("json")) {
-            body = answers.rewrite(target, new String(body, UTF_8)).getBytes(UTF_8);
+        boolean json = head.header("content-type").orElse("").contains("json");
+        if (body.length > 0 && (json || target.startsWith("/1.0/metrics"))) {
+            var text = new String(body, UTF_8);
+            body =
+                    (json ? answers.rewrite(target, text) : FixedAnswers.metrics(text))
+                            .getBytes(UTF_8);
             head.header("content-length").ifPresent(headers::remove);
             headers.add("Content-Length: " + body.length);
         }

@@ -48,6 +48,18 @@ class FixedAnswersTest {
         assertThat(answers.realTarget(url)).isEqualTo("/1.0/images/abc123");
     }
 
+    @Test
+    void fixesTheMemoryInTheMetrics() {
+        var lines =
+"""
+incus_memory_MemTotal_bytes{name="queue-1",project="default"} %s
+incus_memory_MemFree_bytes{name="queue-1",project="default"} %s
+""";
+
+        assertThat(FixedAnswers.metrics(lines.formatted(7, 5)))
+                .isEqualTo(lines.formatted(1 << 30, 0));
+    }
+
     private static String sync(String metadata) {
         return "{\"type\":\"sync\",\"metadata\":" + metadata + "}";
     }

@@ -29,6 +29,7 @@ final class BalancePreview {
 
     private final ObservableValue<ClusterImage> image;
     private final Tasks tasks;
+    private final MapView.MemoryMeter meter;
     private final Consumer<PlanRequest> planner;
     private final Lifetime lifetime;
     private final ObjectProperty<State> state =
@@ -53,10 +54,12 @@ final class BalancePreview {
     BalancePreview(
             ObservableValue<ClusterImage> image,
             Tasks tasks,
+            MapView.MemoryMeter meter,
             Consumer<PlanRequest> planner,
             Lifetime lifetime) {
         this.image = image;
         this.tasks = tasks;
+        this.meter = meter;
         this.planner = planner;
         this.lifetime = lifetime;
         lifetime.follow(image, this::check);
@@ -85,7 +88,7 @@ final class BalancePreview {
                 tasks.start(
                         "balance",
                         lifetime,
-                        () -> Balancer.propose(facts, asked),
+                        () -> Balancer.propose(meter.measure(facts), asked),
                         found -> {
                             proposal = found;
                             state.set(

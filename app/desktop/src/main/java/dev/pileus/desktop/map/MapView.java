@@ -85,12 +85,18 @@ public final class MapView implements Content {
                         lifetime);
     }
 
+    /// Adds the measured memory of the containers to a state of the cluster; blocks.
+    public interface MemoryMeter {
+        ClusterImage measure(ClusterImage image) throws InterruptedException;
+    }
+
     /// Registers the action that draws the moves of Balance, until `lifetime` ends. Call it before
     /// the map is opened.
     ///
     /// @param review opens the plan of a proposal
-    public void offerBalance(Tasks tasks, Consumer<PlanRequest> review, Lifetime lifetime) {
-        var preview = new BalancePreview(cluster.image(), tasks, review, lifetime);
+    public void offerBalance(
+            Tasks tasks, MemoryMeter meter, Consumer<PlanRequest> review, Lifetime lifetime) {
+        var preview = new BalancePreview(cluster.image(), tasks, meter, review, lifetime);
         balance = Optional.of(preview);
         var action =
                 Action.of(

@@ -56,7 +56,7 @@ class MapBalanceIT {
                 console.shell().actions().add(action, lifetime);
             }
             var map = new MapView(console.shell(), console.cluster(), new NotedActions());
-            map.offerBalance(new Tasks(), reviewed::add, lifetime);
+            map.offerBalance(new Tasks(), image -> image, reviewed::add, lifetime);
             console.shell().views().add(map.view(), lifetime);
         });
         Desktop.settle();

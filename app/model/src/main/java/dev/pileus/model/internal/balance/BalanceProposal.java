@@ -22,7 +22,7 @@ public record BalanceProposal(
     /// One move.
     ///
     /// @param live false for an instance that restarts or is stopped
-    /// @param bytes the memory that goes with the instance
+    /// @param bytes the memory that is known to go with the instance
     public record Move(
             InstanceKey instance,
             String from,

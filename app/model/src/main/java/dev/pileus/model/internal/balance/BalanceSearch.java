@@ -102,7 +102,8 @@ final class BalanceSearch {
 
     private void clearFor(Choice wish) {
         var item = wish.item;
-        if (item.spreads(wish.to) > 0) {
+        boolean inDoubt = !item.fits(wish.to) && item.leastNeeded() <= wish.to.mostFree();
+        if (item.spreads(wish.to) > 0 && !(mayRestart && inDoubt)) {
             var before = moves.entries();
             clear(
                     () -> wish.to.items.stream(),
@@ -128,6 +129,9 @@ final class BalanceSearch {
                                         .sum()
                                 <= free - host.free();
         for (var host : layout.lacking().stream().filter(hopeful).limit(CLEARING).toList()) {
+            if (mayRestart && !layout.surelyLacks(host)) {
+                continue;
+            }
             var before = moves.entries();
             int count = layout.lacking().size();
             clear(() -> blocking(host), () -> Layout.lack(host, layout.roomiest()), Reason.ROOM);
@@ -156,7 +160,11 @@ final class BalanceSearch {
             long before = shortfall.getAsLong();
             var best =
                     best(
-                            candidates.get().filter(this::mayMove).limit(ITEMS).toList(),
+                            candidates
+                                    .get()
+                                    .filter(item -> mayMove(item) && freesRoom(item))
+                                    .limit(ITEMS)
+                                    .toList(),
                             nearest(),
                             (item, to) -> {
                                 long gain = item.fits(to) ? before - with(item, to, shortfall) : 0;
@@ -169,6 +177,12 @@ final class BalanceSearch {
                 failed.add(best.get().item, best.get().to);
             }
         }
+    }
+
+    /// Returns whether most of the room that a move is planned to free is neither a guess nor the
+    /// instance's page cache.
+    private static boolean freesRoom(Item item) {
+        return item.held > item.bytes / 2;
     }
 
     private void evenMemory() {
@@ -198,6 +212,7 @@ final class BalanceSearch {
                                 .filter(one ->
                                         one.at == one.home
                                                 && !one.pinned
+                                                && !one.guessed
                                                 && (moved.restarts || !one.restarts))
                                 .toList(),
                         nearest(),
@@ -217,7 +232,7 @@ final class BalanceSearch {
     /// Returns by how much a move lowers the sum of used² / total, which is least when all members
     /// use the same share of their memory.
     private static double levels(Item item, Host to) {
-        return item.bytes * (2 * (item.at.share() - to.share()) - item.shift(to));
+        return item.held * (2 * (item.at.share() - to.share()) - item.shift(to));
     }
 
     private boolean addUnlessRoomIsLost(Choice choice) {
@@ -232,11 +247,11 @@ final class BalanceSearch {
     private static boolean isWorthwhile(Item item, Host to) {
         double average = item.at.share() / item.at.items.size();
         double least = Math.min(item.restarts ? RESTART_GAIN : LIVE_GAIN, average);
-        return item.at.share() - to.share() > TOLERANCE && narrows(item, to) >= least;
+        return item.at.lead(to) > TOLERANCE && narrows(item, to) >= least;
     }
 
     private static double narrows(Item item, Host to) {
-        double gap = item.at.share() - to.share();
+        double gap = item.at.lead(to);
         return gap - Math.abs(gap - item.shift(to));
     }
 

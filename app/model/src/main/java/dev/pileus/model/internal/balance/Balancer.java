@@ -5,10 +5,12 @@ import dev.pileus.model.internal.balance.BalanceProposal.Memory;
 import dev.pileus.model.internal.balance.BalanceProposal.Move;
 import dev.pileus.model.internal.balance.Layout.Host;
 import dev.pileus.model.internal.balance.MoveList.Entry;
+import dev.pileus.model.internal.balance.moves.BalanceRequest.Reason;
 import dev.pileus.model.internal.balance.moves.MoveForecast;
 import dev.pileus.model.internal.balance.moves.MoveTerms;
 import dev.pileus.model.internal.state.ApartRules;
 import dev.pileus.model.internal.state.ApartRules.Break;
+import dev.pileus.model.internal.state.HeldMemory;
 import dev.pileus.model.internal.state.PlacementGroups;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
@@ -46,7 +48,7 @@ public final class Balancer {
     }
 
     /// Proposes the same moves for the same state. Asks no server, but takes seconds for the
-    /// largest clusters.
+    /// largest clusters. Moves a container for its memory only if [HeldMemory] has measured it.
     public static BalanceProposal propose(ClusterImage image, BalanceLimits limits) {
         if (Headroom.of(image, List.of()) instanceof Headroom.Unknown(var reason)) {
             return impossible(reason);
@@ -80,7 +82,8 @@ public final class Balancer {
                             entries.size(),
                             percent(fullest),
                             percent(shares().getMax())));
-        } else if (gains.isEmpty()) {
+        } else if (gains.isEmpty()
+                || entries.stream().anyMatch(entry -> entry.move().reason() == Reason.MEMORY)) {
             gains.add(Phrase.of("balance.gain.even", entries.size()));
         }
 
@@ -93,6 +96,7 @@ public final class Balancer {
         var withoutRoom = withoutRoom(after);
         var left = unmended(ApartRules.of(after).breaks(), withoutRoom);
         detail.addAll(left);
+        layout.cached.ifPresent(figure -> detail.add(Phrase.of("balance.cached", figure.cache())));
         var headline =
                 entries.isEmpty()
                         ? Phrase.of(left.isEmpty() ? "balance.balanced" : "balance.nothing")
@@ -107,7 +111,7 @@ public final class Balancer {
         }
         return new BalanceProposal(
                 entries.stream().map(Balancer::move).toList(),
-                memory(after),
+                memory(entries),
                 headline,
                 new Phrase.Joined(" ", detail));
     }
@@ -119,23 +123,22 @@ public final class Balancer {
                 move.from(),
                 move.to(),
                 move.live(),
-                entry.item().bytes,
+                entry.item().held,
                 move.reason());
     }
 
-    private Map<String, Memory> memory(ClusterImage after) {
+    private Map<String, Memory> memory(List<Entry> entries) {
+        var growth = new HashMap<String, Long>();
+        for (var entry : entries) {
+            growth.merge(entry.move().from(), -entry.item().held, Long::sum);
+            growth.merge(entry.move().to(), entry.item().held, Long::sum);
+        }
         var memory = new HashMap<String, Memory>();
-        for (var member : image.members()) {
-            member.load()
-                    .filter(load -> load.memoryTotal() > 0)
-                    .ifPresent(load -> {
-                        var then =
-                                after.member(member.name()).flatMap(MemberImage::load).orElse(load);
-                        memory.put(
-                                member.name(),
-                                new Memory(
-                                        load.memoryUsed(), then.memoryUsed(), load.memoryTotal()));
-                    });
+        for (var member : image.memberNames()) {
+            long gain = growth.getOrDefault(member, 0L);
+            terms.memory(member)
+                    .map(now -> new Memory(now.used(), now.used() + gain, now.total()))
+                    .ifPresent(forecast -> memory.put(member, forecast));
         }
         return memory;
     }
@@ -205,7 +208,8 @@ public final class Balancer {
                 .ifPresent(group -> left.add(Phrase.of("apart.health.gap", group.group())));
         sentence("balance.left.room", withoutRoom).ifPresent(left::add);
         var shares = shares();
-        if (shares.getMax() - shares.getMin() > BalanceSearch.TOLERANCE) {
+        boolean uneven = shares.getMax() - shares.getMin() > BalanceSearch.TOLERANCE;
+        if (uneven) {
             var cause =
                     moves.isFull()
                             ? "balance.cause.limit"
@@ -219,6 +223,9 @@ public final class Balancer {
                             percent(shares.getMax()),
                             Phrase.of(cause)));
         }
+        if (uneven || layout.cached.isPresent()) {
+            sentence("balance.left.unmeasured", unmeasured()).ifPresent(left::add);
+        }
         if (!left.isEmpty()) {
             moves.firstObstacle()
                     .ifPresent(why -> left.add(Phrase.of("balance.left.refused", why.sentences())));
@@ -228,6 +235,14 @@ public final class Balancer {
                         image.memberNames().stream().filter(name -> !terms.isUsable(name)).toList())
                 .ifPresent(left::add);
         return left;
+    }
+
+    private List<String> unmeasured() {
+        return image.instances().stream()
+                .filter(instance ->
+                        terms.isGuessed(instance) && terms.isUsable(instance.location()))
+                .map(instance -> InstanceKey.of(instance).title())
+                .toList();
     }
 
     private String cause(Break broken) {

@@ -4,9 +4,9 @@ import dev.pileus.api.Instance;
 import dev.pileus.model.internal.balance.moves.MoveTerms;
 import dev.pileus.model.internal.forecast.MemoryPacking;
 import dev.pileus.model.internal.state.ApartRules;
+import dev.pileus.model.internal.state.MemberMemory;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
-import dev.pileus.model.store.MemberImage.MemberLoad;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -15,10 +15,15 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.ToLongFunction;
 
 /// The members and instances of a cluster as numbers that a move updates in constant time.
+///
+/// Whether a move fits is judged by cautious estimates, as in its plan. What it gains is judged
+/// only by what instances are known to hold.
 final class Layout {
     /// What a replica on the same member adds to [Item#crowding]; one in the same domain adds 1.
     static final long SAME_MEMBER = 1 << 24;
@@ -28,6 +33,9 @@ final class Layout {
 
     final List<Item> replicas = new ArrayList<>();
     final boolean hasDomains;
+
+    /// A member's figure that includes a cache. If there is one, shares count only the instances.
+    final Optional<MemberMemory> cached;
 
     /// The share of all usable memory that is in use.
     final double mean;
@@ -44,18 +52,31 @@ final class Layout {
         final Set<Item> items = new TreeSet<>(Comparator.comparingInt(item -> item.index));
         long used;
 
+        /// The part of `used` that may be a cache.
+        final long cache;
+
+        /// The bytes that are evened out, and by how much unmeasured instances may raise or lower
+        /// them.
+        private long weight;
+
+        private long mayBeMore;
+        private long mayBeLess;
+
         /// Bounds on the needs of all instances that have ever been here.
         private long largest;
 
         private final BitSet commonTargets = new BitSet();
 
-        private Host(int index, MemberImage member, int members) {
+        private Host(int index, MemberImage member, int members, MoveTerms terms) {
             commonTargets.set(0, members);
             this.index = index;
             name = member.name();
             domain = member.member().failureDomain();
-            total = member.load().map(MemberLoad::memoryTotal).orElse(0L);
-            used = member.load().map(MemberLoad::memoryUsed).orElse(0L);
+            var memory = terms.memory(name);
+            total = memory.map(MemberMemory::total).orElse(0L);
+            used = memory.map(MemberMemory::used).orElse(0L);
+            cache = memory.map(MemberMemory::doubt).orElse(0L);
+            weight = used;
         }
 
         private void add(Item item) {
@@ -64,8 +85,24 @@ final class Layout {
             commonTargets.and(item.targets);
         }
 
+        private void weighInstancesOnly() {
+            weight = items.stream().mapToLong(item -> item.held).sum();
+            mayBeMore = items.stream().mapToLong(Item::doubt).sum();
+        }
+
         double share() {
-            return (double) used / total;
+            return (double) weight / total;
+        }
+
+        /// Returns by how much the share exceeds that of another member, beyond doubt.
+        double lead(Host other) {
+            return (double) (weight - mayBeLess) / total
+                    - (double) (other.weight + other.mayBeMore) / other.total;
+        }
+
+        /// Returns the bytes that are free if all that may be a cache gives way.
+        long mostFree() {
+            return free() + cache;
         }
 
         long free() {
@@ -81,6 +118,8 @@ final class Layout {
         final BitSet targets;
         final long bytes;
         final long needed;
+        final long held;
+        final boolean guessed;
         final boolean pinned;
         final boolean restarts;
         final boolean evacuated;
@@ -98,6 +137,8 @@ final class Layout {
             at = home;
             bytes = terms.bytes(instance);
             needed = terms.needed(instance);
+            held = terms.held(instance);
+            guessed = terms.isGuessed(instance);
             pinned = terms.isPinned(instance);
             restarts = terms.restarts(instance);
             evacuated = instance.isUp() && terms.isEvacuated(instance);
@@ -120,28 +161,46 @@ final class Layout {
 
         /// Returns by how much a move lowers the sum of the shares' squared distances from a mean.
         double evens(Host to, double mean) {
-            double out = (double) bytes / at.total;
-            double in = (double) bytes / to.total;
+            double out = (double) held / at.total;
+            double in = (double) held / to.total;
             return out * (2 * (at.share() - mean) - out) - in * (2 * (to.share() - mean) + in);
         }
 
         /// Returns by how much a move changes the difference between the two members' shares.
         double shift(Host to) {
-            return (double) bytes / at.total + (double) bytes / to.total;
+            return (double) held / at.total + (double) held / to.total;
         }
 
         boolean fits(Host to) {
             return needed <= to.free();
         }
 
+        /// Returns the bytes that the instance is known to need on another member.
+        long leastNeeded() {
+            return instance.isVirtualMachine() ? needed : Math.min(needed, held);
+        }
+
+        private long doubt() {
+            return guessed ? needed : 0;
+        }
+
         void place(Host to) {
             count(-1);
+            weigh(-1);
             at.items.remove(this);
-            at.used -= bytes;
             at = to;
-            at.used += bytes;
             at.add(this);
+            weigh(1);
             count(1);
+        }
+
+        private void weigh(int sign) {
+            at.used += sign * bytes;
+            at.weight += sign * held;
+            if (at != home) {
+                at.mayBeMore += sign * doubt();
+                home.mayBeLess += sign * doubt();
+            }
         }
 
         private void count(int change) {
@@ -155,7 +214,7 @@ final class Layout {
     Layout(ClusterImage image, MoveTerms terms) {
         var all = new HashMap<String, Host>();
         for (var member : image.members()) {
-            var host = new Host(all.size(), member, image.members().size());
+            var host = new Host(all.size(), member, image.members().size(), terms);
             all.put(host.name, host);
             if (terms.isUsable(host.name)) {
                 hosts.add(host);
@@ -180,9 +239,17 @@ final class Layout {
                 home.add(item);
             }
         }
+        cached =
+                hosts.stream()
+                        .filter(host -> host.cache > 0)
+                        .findFirst()
+                        .flatMap(host -> terms.memory(host.name));
+        if (cached.isPresent()) {
+            hosts.forEach(Host::weighInstancesOnly);
+        }
         hasDomains = image.failureDomains().size() > 1;
         mean =
-                hosts.stream().mapToDouble(one -> one.used).sum()
+                hosts.stream().mapToDouble(host -> host.weight).sum()
                         / hosts.stream().mapToDouble(one -> one.total).sum();
         byShare = new ArrayList<>(hosts);
         byFree = new ArrayList<>(hosts);
@@ -230,13 +297,28 @@ final class Layout {
 
     /// Returns the bytes that an evacuation finds no room for.
     static long lack(Host leaving, List<Host> roomiest) {
+        return lack(leaving, roomiest, item -> item.needed, Host::free);
+    }
+
+    /// Returns whether an evacuation lacks room even if every doubt turns out well.
+    boolean surelyLacks(Host leaving) {
+        var roomiest =
+                hosts.stream().sorted(Comparator.comparingLong(Host::mostFree).reversed()).toList();
+        return lack(leaving, roomiest, Item::leastNeeded, Host::mostFree) > 0;
+    }
+
+    private static long lack(
+            Host leaving,
+            List<Host> roomiest,
+            ToLongFunction<Item> needed,
+            ToLongFunction<Host> free) {
         var demands = new LinkedHashMap<BitSet, List<Long>>();
         leaving.items.stream()
                 .filter(item -> item.evacuated)
                 .forEach(item ->
                         demands.computeIfAbsent(item.targets, _ -> new ArrayList<>())
-                                .add(item.needed));
-        var packing = new MemoryPacking<Host>(Host::free);
+                                .add(needed.applyAsLong(item)));
+        var packing = new MemoryPacking<>(free);
         long lack = 0;
         for (var demand : demands.entrySet()) {
             var targets =

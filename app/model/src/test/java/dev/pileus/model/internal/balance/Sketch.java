@@ -2,26 +2,34 @@ package dev.pileus.model.internal.balance;
 
 import dev.pileus.api.StatusCode;
 import dev.pileus.model.internal.state.ApartRules;
+import dev.pileus.model.internal.state.HeldMemory;
+import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.MemberImage.MemberLoad;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 
-/// A cluster whose members use exactly the memory of their running instances.
+/// A cluster whose members use exactly the memory of their running instances, and whose containers
+/// were measured to use their limits, unless a test says otherwise.
 public final class Sketch {
     public static final long GIB = 1L << 30;
 
     public final Scene scene;
     final Map<String, Long> totals = new LinkedHashMap<>();
     final List<Guest> guests = new ArrayList<>();
+
+    /// The GiB that members use besides their instances.
+    final Map<String, Long> otherGib = new HashMap<>();
 
     /// Creates the members m1, m2 and so on with sizes in GiB; 0 for one whose memory is unknown.
     public Sketch(long... sizes) {
@@ -72,6 +80,14 @@ public final class Sketch {
     }
 
     public ClusterImage image() {
+        var held = new HashMap<InstanceKey, Long>();
+        guests.stream()
+                .filter(guest -> bytes(guest) > 0)
+                .forEach(guest -> held.put(new InstanceKey("default", guest.name()), bytes(guest)));
+        return Observations.add(unmeasured(), new HeldMemory(held));
+    }
+
+    ClusterImage unmeasured() {
         var image = scene.image();
         return new ClusterImage(
                 image.takenAt(),
@@ -95,7 +111,7 @@ public final class Sketch {
                 new MemberLoad(
                         OptionalDouble.of(1),
                         4,
-                        used(member.name()),
+                        used(member.name()) + otherGib.getOrDefault(member.name(), 0L) * GIB,
                         total(member.name()),
                         Optional.empty(),
                         pools);

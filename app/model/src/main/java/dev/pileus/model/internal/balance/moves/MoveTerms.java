@@ -5,15 +5,16 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
 import dev.pileus.api.UpgradeWait;
 import dev.pileus.model.internal.forecast.start.MemoryEstimate;
+import dev.pileus.model.internal.state.HeldMemory;
+import dev.pileus.model.internal.state.MemberMemory;
 import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.internal.state.PlacementGroups;
 import dev.pileus.model.plan.EligibleMembers;
 import dev.pileus.model.plan.InstancePrediction;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.MemberImage;
-import dev.pileus.model.store.MemberImage.MemberLoad;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /// Tells which instances Balance may move, between which members, and with how much memory. Not
@@ -28,6 +29,9 @@ public final class MoveTerms {
     /// The part of the estimates that a member's memory in use can account for, at most 1.
     private final Map<String, Double> scales = new HashMap<>();
 
+    /// The same for what instances are known to hold: a virtual machine may not have used its size.
+    private final Map<String, Double> heldScales = new HashMap<>();
+
     public MoveTerms(ClusterImage image) {
         this.image = image;
         var residents = image.instancesByMember();
@@ -37,12 +41,13 @@ public final class MoveTerms {
         work = OwnWork.of(image);
         residents.forEach((member, all) -> {
             double needed = all.stream().mapToLong(this::needed).sum();
-            long used =
-                    image.member(member)
-                            .flatMap(MemberImage::load)
-                            .map(MemberLoad::memoryUsed)
-                            .orElse(0L);
+            double held =
+                    all.stream()
+                            .mapToLong(instance -> HeldMemory.of(image, instance).orElse(0))
+                            .sum();
+            long used = memory.of(member).map(MemberMemory::used).orElse(0L);
             scales.put(member, needed > used ? used / needed : 1);
+            heldScales.put(member, held > used ? used / held : 1);
         });
     }
 
@@ -93,17 +98,31 @@ public final class MoveTerms {
                         || image.capabilities().needsRestartToMigrateLive(instance));
     }
 
+    /// Returns a member's memory; empty if it is unknown.
+    public Optional<MemberMemory> memory(String member) {
+        return memory.of(member);
+    }
+
+    /// Returns whether it is unknown what an instance holds. A container's limit does not tell.
     public boolean isGuessed(Instance instance) {
-        return memory.isGuessed(instance);
+        return HeldMemory.of(image, instance).isEmpty();
+    }
+
+    /// Returns the bytes that a move is known to free; 0 for an instance that was not measured.
+    public long held(Instance instance) {
+        return (long)
+                (HeldMemory.of(image, instance).orElse(0)
+                        * heldScales.getOrDefault(instance.location(), 1.0));
     }
 
     /// Returns the bytes that a target must have free.
     public long needed(Instance instance) {
-        return instance.isUp() ? memory.needed(instance) : 0;
+        long held = HeldMemory.of(image, instance).orElse(0);
+        return instance.isUp() ? Math.max(memory.needed(instance), held) : 0;
     }
 
-    /// Returns the bytes that leave with an instance: what it needs, but together with the other
-    /// instances no more than its member has in use.
+    /// Returns the room that a move is planned with: what the instance needs, but together with the
+    /// other instances no more than its member has in use.
     public long bytes(Instance instance) {
         return (long) (needed(instance) * scales.getOrDefault(instance.location(), 1.0));
     }
