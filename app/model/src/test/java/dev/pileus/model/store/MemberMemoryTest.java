@@ -1,7 +1,7 @@
 package dev.pileus.model.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.withinPercentage;
+import static org.assertj.core.api.Assertions.within;
 
 import dev.pileus.api.Json;
 import dev.pileus.api.MemberState;
@@ -28,10 +28,15 @@ import tools.jackson.databind.JsonNode;
 
 /// Replays the abridged answers of real servers, and compares the figure with the kernel's own.
 ///
-/// Each recording has the moments `before` and `after` a tmpfs file of 4 GiB was made. That of
-/// Incus 6.0.4 goes on after the daemon has `restarted`.
+/// Each recording has the moments `before` and `after` a tmpfs file of 4 GiB was made, or a virtual
+/// machine of 1 GiB wrote to its memory. Those of Incus 6.0.4 go on after the daemon has
+/// `restarted`.
 class MemberMemoryTest {
     private static final long GIB = 1L << 30;
+
+    /// Allows for the free memory that the kernel keeps for itself, and does not call available.
+    private static final long RESERVE = GIB / 4;
+
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private Instant now = Instant.EPOCH;
@@ -49,7 +54,9 @@ class MemberMemoryTest {
     @ParameterizedTest
     @CsvSource({
         "incus-7.0.2-tmpfs, after, RESOURCES",
+        "incus-7.0.2-machine, after, RESOURCES",
         "pileus-tmpfs, after, RESOURCES",
+        "incus-6.0.4-machine, restarted, SHARED_ADDED",
         "incus-6.0.4-tmpfs, restarted, SHARED_ADDED"
     })
     void countsSharedMemoryOnce(String name, String moment, Source expected) throws IOException {
@@ -59,14 +66,13 @@ class MemberMemoryTest {
         var memory = read(moment).orElseThrow();
 
         assertThat(memory.source()).isEqualTo(expected);
-        assertThat(memory.free()).isCloseTo(available(moment), withinPercentage(5));
+        assertThat(memory.free()).isCloseTo(available(moment), within(RESERVE));
         assertThat(memory.doubt()).isZero();
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"incus-6.0.4-tmpfs"})
-    void takesTheStateWhereTheResourcesRepeat(String name) throws IOException {
-        open(name);
+    @Test
+    void takesTheStateWhereTheResourcesRepeat() throws IOException {
+        open("incus-6.0.4-tmpfs");
         assertThat(recording.at("/after/resources")).isEqualTo(recording.at("/before/resources"));
 
         var first = read("after").orElseThrow();
@@ -78,6 +84,15 @@ class MemberMemoryTest {
         assertThat(new Messages(Language.ENGLISH, Clock.systemUTC()).text(first.explanation()))
                 .contains("may be the page cache");
         assertThat(read("after")).contains(first);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"incus-6.0.4-machine", "incus-7.0.2-machine"})
+    void countsAVirtualMachineThatUsesItsMemory(String name) throws IOException {
+        open(name);
+        long before = read("before").orElseThrow().used();
+
+        assertThat(read("after").orElseThrow().used() - before).isCloseTo(GIB, within(GIB / 8));
     }
 
     @Test
@@ -144,7 +159,7 @@ class MemberMemoryTest {
         assertThat(memory.source()).isEqualTo(Source.LIMITS_ADDED);
         assertThat(memory.used())
                 .isEqualTo(recording.at("/after/resources/memory/used").asLong() + 4 * GIB);
-        assertThat(memory.free()).isCloseTo(available("after"), withinPercentage(5));
+        assertThat(memory.free()).isCloseTo(available("after"), within(RESERVE));
 
         source.instances =
                 List.of(Guest.running("all").vm().with("limits.memory", "99%").instance());

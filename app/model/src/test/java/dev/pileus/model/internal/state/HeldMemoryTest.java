@@ -10,13 +10,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The recorded container has written 32 MiB to a tmpfs, and 64 MiB to its disk.
+/// The recorded container has written 32 MiB to a tmpfs, and 64 MiB to its disk. Its processes and
+/// the kernel take up to 4 MiB more.
 class HeldMemoryTest {
     @ParameterizedTest
-    @ValueSource(strings = {"incus-6.0.4", "lxd-5.0.2", "pileus"})
+    @ValueSource(strings = {"incus-6.0.4", "incus-7.0.2-cgroup2", "lxd-5.0.2", "pileus"})
     void countsTmpfsButNotThePageCache(String server) throws IOException {
         assertThat(parse(server).get(new InstanceKey("default", "c1")))
-                .isBetween(32L << 20, 34L << 20);
+                .isBetween(32L << 20, 36L << 20);
     }
 
     @Test
