@@ -7,6 +7,7 @@ import dev.pileus.api.Json;
 import dev.pileus.api.StatusCode;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerClient;
+import dev.pileus.model.internal.backup.pause.PauseMark;
 import dev.pileus.model.internal.maintenance.Relocation;
 import dev.pileus.model.internal.power.InstanceStop;
 import dev.pileus.model.internal.readback.ReadBack;
@@ -74,6 +75,16 @@ class InstanceStopTest {
         assertThatThrownBy(() -> new Relocation(WEB, "m2").moveWithRestart(client))
                 .hasMessageContaining("members.move.ephemeral");
         assertThat(server.requests()).containsOnly(READ);
+    }
+
+    @Test
+    void aMoveDoesNotMarkAnInstanceThatWasStoppedSinceThePlan() {
+        shows(web("").status(StatusCode.STOPPED))
+                .refuses(POWER, 400, "The instance is already stopped");
+
+        assertThatThrownBy(() -> new Relocation(WEB, "m2").moveWithRestart(client))
+                .hasMessageContaining("already stopped");
+        assertThat(server.requests()).noneMatch(request -> request.contains(PauseMark.KEY));
     }
 
     @Test

@@ -35,7 +35,10 @@ public record Relocation(InstanceKey instance, String target) {
             // It has become so since the plan, and the stop would delete it.
             throw new FailedException(Phrase.of("members.move.ephemeral", instance.title()));
         }
-        StopMarks.set(server, found, Work.MOVE);
+        // A mark would blame this move for a stop that has happened since the plan.
+        if (found.isUp()) {
+            StopMarks.set(server, found, Work.MOVE);
+        }
         try {
             InstanceStop.shutDown(server, ShutdownLimit.beforeForce(found));
         } catch (ClientException | FailedException failure) {
