@@ -131,6 +131,22 @@ class InstanceStopTest {
         assertThat(stops()).hasSize(1);
     }
 
+    @Test
+    void aGuestThatStopsJustBeforeTheForceDoesNotEndTheWork() {
+        shows(web("1")).refuses(POWER, 500, TIMED_OUT);
+        shows(web("1").status(StatusCode.STOPPED))
+                .refuses(POWER, 400, "The instance is already stopped");
+
+        assertThat(shutDown(1, true).verdict()).isEqualTo(ResultReport.Verdict.DIFFERS);
+    }
+
+    @Test
+    void aFailedForceEndsTheWorkWhileTheGuestRuns() {
+        shows(web("1")).refuses(POWER, 500, TIMED_OUT).refuses(POWER, 500, "Instance is busy");
+
+        assertThatThrownBy(() -> shutDown(1, true)).hasMessageContaining("busy");
+    }
+
     private ResultReport shutDown(int seconds, boolean forces) {
         var readBack = new ReadBack(client, () -> false, _ -> {}, new HashMap<>());
         readBack.binding()

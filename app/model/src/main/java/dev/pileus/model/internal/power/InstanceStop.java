@@ -53,10 +53,22 @@ public final class InstanceStop {
             if (!limit.forces()) {
                 throw failure;
             }
-            force(server, key);
-            var finding = ResultFinding.differs(forced(limit), Phrase.of("pause.forced.advice"));
-            ReadBack.running().ifPresent(readBack -> readBack.found(finding));
+            forceAfterLimit(server, limit);
         }
+    }
+
+    /// Goes on if the request fails but the instance is down, which would otherwise stay stopped.
+    /// That is a difference too, since nothing tells whether the guest has finished its shutdown.
+    private static void forceAfterLimit(ServerApi server, ShutdownLimit limit) {
+        try {
+            force(server, limit.instance());
+        } catch (ClientException | FailedException failure) {
+            if (LostAnswers.mayHaveTakenEffect(failure) || !hasStopped(server, limit.instance())) {
+                throw failure;
+            }
+        }
+        var finding = ResultFinding.differs(forced(limit), Phrase.of("pause.forced.advice"));
+        ReadBack.running().ifPresent(readBack -> readBack.found(finding));
     }
 
     /// Stops an instance at once and waits for that.
