@@ -1,8 +1,5 @@
 package dev.pileus.model.members;
 
-import dev.pileus.api.Flags;
-import dev.pileus.api.Instance;
-import dev.pileus.api.InstanceState;
 import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.internal.DataIdentity;
@@ -11,7 +8,6 @@ import dev.pileus.model.internal.forecast.start.ReplicaStops;
 import dev.pileus.model.internal.maintenance.ReplicaReadiness;
 import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.state.ShutdownLimit;
-import dev.pileus.model.plan.InstancePrediction;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
@@ -43,8 +39,6 @@ public record InstanceMove(
         List<Move> undone,
         List<Remark> cautions)
         implements StepPlan {
-    private static final String STATEFUL = "migration.stateful";
-
     public InstanceMove {
         moves = List.copyOf(moves);
         targets = List.copyOf(targets);
@@ -100,67 +94,6 @@ public record InstanceMove(
         private static final long BYTES_PER_SECOND = 100_000_000;
 
         private static final Duration RESTART = Duration.ofSeconds(10);
-
-        static Move of(Instance instance, String target) {
-            var disk =
-                    Optional.ofNullable(instance.state()).map(InstanceState::disk).stream()
-                            .flatMap(disks -> disks.values().stream())
-                            .mapToLong(InstanceState.Disk::usage)
-                            .filter(usage -> usage > 0)
-                            .sum();
-            return new Move(
-                    new InstanceKey(instance.project(), instance.name()),
-                    instance.location(),
-                    target,
-                    InstanceMove.manner(instance),
-                    disk,
-                    ShutdownLimit.beforeForce(instance));
-        }
-
-        /// Returns the move of an instance; a rescue if its member is unreachable and the instance
-        /// can be recovered without it.
-        static Move of(ClusterImage image, Instance instance, String target) {
-            if (image.member(instance.location()).filter(MemberImage::isSilent).isEmpty()
-                    || !new InstancePrediction(image).canBeRescued(instance)) {
-                return ordinary(image, instance, target);
-            }
-            // Starts a rescued instance only if it was running and uses no disks or devices local
-            // to its old member. If it used any, it would fail to start, or start without its data.
-            boolean ran =
-                    instance.volatileKey(Instance.LAST_POWER).equals("RUNNING")
-                            && !new InstancePrediction(image).hasLocalDevices(instance);
-            return new Move(
-                    InstanceKey.of(instance),
-                    instance.location(),
-                    target,
-                    ran ? Manner.RESCUED_AND_STARTED : Manner.RESCUED,
-                    0,
-                    ShutdownLimit.beforeForce(instance));
-        }
-
-        /// Returns the move from a member that answers; with a restart if the server would refuse
-        /// the live migration.
-        private static Move ordinary(ClusterImage image, Instance instance, String target) {
-            var move = of(instance, target);
-            return image.capabilities().needsRestartToMigrateLive(instance)
-                    ? new Move(
-                            move.instance,
-                            move.from,
-                            target,
-                            Manner.RESTARTS,
-                            move.disk,
-                            move.shutdown)
-                    : move;
-        }
-
-        /// Returns the reverse move; empty if the instance is no longer on the target, or if the
-        /// source member has left the cluster.
-        Optional<Move> back(ClusterImage image) {
-            return image.instance(instance)
-                    .filter(now -> now.location().equals(target))
-                    .filter(_ -> image.member(from).isPresent())
-                    .map(now -> ordinary(image, now, from));
-        }
 
         /// Describes the downtime, with an estimated duration if the instance restarts and its disk
         /// usage is known.
@@ -228,7 +161,7 @@ public record InstanceMove(
                 instances.stream()
                         .flatMap(key -> image.instance(key).stream())
                         .filter(instance -> !instance.location().equals(target))
-                        .map(instance -> Move.of(image, instance, target))
+                        .map(instance -> MoveManners.choose(image, instance, target))
                         .toList();
         return of(image, moves, List.of(target), commands, List.of());
     }
@@ -257,7 +190,8 @@ public record InstanceMove(
     /// Plans the undo, which returns each instance to its source member.
     private static InstanceMove back(
             ClusterImage image, List<Move> undone, StockCommands commands) {
-        var moves = undone.stream().flatMap(move -> move.back(image).stream()).toList();
+        var moves =
+                undone.stream().flatMap(move -> MoveManners.back(image, move).stream()).toList();
         var targets =
                 moves.isEmpty()
                         ? undone.stream().map(Move::from)
@@ -274,15 +208,6 @@ public record InstanceMove(
             List<Move> undone) {
         var hindrances = MoveHindrances.of(image, moves, targets);
         return new InstanceMove(moves, targets, hindrances, commands, undone);
-    }
-
-    private static Manner manner(Instance instance) {
-        if (!instance.isUp()) {
-            return Manner.STOPPED;
-        }
-        return instance.isVirtualMachine() && Flags.isOn(instance.setting(STATEFUL))
-                ? Manner.LIVE
-                : Manner.RESTARTS;
     }
 
     boolean isPossible() {

@@ -7,7 +7,6 @@ import dev.pileus.api.Json;
 import dev.pileus.api.Product;
 import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.members.InstanceMove.Hindrance;
-import dev.pileus.model.members.InstanceMove.Move;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.RecordedMachines;
 import dev.pileus.model.plan.Scene;
@@ -66,7 +65,7 @@ class InstanceMoveTest {
                 {"name": "db", "type": "container", "status": "Running", "status_code": 103,
                  "state": {"disk": {"root": {"usage": 9000000000}, "data": {"usage": -1}}}}\
                 """;
-        var move = Move.of(Json.mapper().readValue(json, Instance.class), "node4");
+        var move = MoveManners.choose(Json.mapper().readValue(json, Instance.class), "node4");
         assertThat(move.pause())
                 .isEqualTo(
                         Phrase.of(
@@ -180,14 +179,15 @@ class InstanceMoveTest {
     void migratesLiveWithEverySpellingOfTrue(String on) {
         var machine = Guest.running("vm").vm().with("migration.stateful", on).instance();
 
-        assertThat(Move.of(machine, "node4").manner()).isEqualTo(InstanceMove.Manner.LIVE);
+        assertThat(MoveManners.choose(machine, "node4").manner())
+                .isEqualTo(InstanceMove.Manner.LIVE);
     }
 
     @Test
     void restartsAMachineThatWasStartedWithoutStatefulMigration() {
         var recorded = RecordedMachines.image("late-before");
 
-        assertThat(Move.of(recorded, recorded.instances().getFirst(), "m1").manner())
+        assertThat(MoveManners.choose(recorded, recorded.instances().getFirst(), "m1").manner())
                 .isEqualTo(InstanceMove.Manner.RESTARTS);
     }
 }
