@@ -98,6 +98,8 @@ final class RandomOperator {
     private void addKindsOfLxd() {
         // A container that has only just started may miss the request to shut down.
         cluster.client("profile", "set", "default", "boot.host_shutdown_timeout=2");
+        // The console moves the bridged ones itself, and reports a stop by force as a difference.
+        cluster.client("profile", "set", BridgedGuests.PROFILE, "boot.host_shutdown_timeout=30");
         kinds.add(AUTOSTART);
         if (cluster.hasExtension("clustering_restore_skip_mode")) {
             kinds.add(List.of("-c", "volatile.cluster.group=g"));
