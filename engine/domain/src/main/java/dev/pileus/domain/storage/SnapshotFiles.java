@@ -1,6 +1,7 @@
 package dev.pileus.domain.storage;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.database.DatabaseException.NoLeaderException;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -31,7 +32,8 @@ public record SnapshotFiles(PoolVolume volume) {
         volume.moveSnapshot(PENDING + name, name);
     }
 
-    /// Deletes a snapshot. If `forget` fails, the files keep their name, since the row may remain.
+    /// Deletes a snapshot. If `forget` fails, the files keep their name. If its outcome is unknown,
+    /// they stay pending for [#recover].
     ///
     /// @param forget deletes the row
     public void delete(String name, Runnable forget) {
@@ -39,7 +41,9 @@ public record SnapshotFiles(PoolVolume volume) {
         try {
             forget.run();
         } catch (RuntimeException e) {
-            complete(name);
+            if (!(e instanceof NoLeaderException)) {
+                complete(name);
+            }
             throw e;
         }
         volume.deleteSnapshot(renamed ? PENDING + name : name);

@@ -7,9 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.pileus.api.Json;
 import dev.pileus.api.StorageVolume.VolumePost;
 import dev.pileus.api.VolumeSnapshot.NewVolumeSnapshot;
+import dev.pileus.database.DatabaseException.NoLeaderException;
+import dev.pileus.domain.storage.SnapshotFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -92,6 +95,27 @@ class UnknownVolumeDataTest {
 
         assertThat(m1.snapshot(volume, "s").resolve("f")).hasContent("later");
         assertThat(m1.snapshot(volume, ".kept.1.s").resolve("f")).hasContent("precious");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theRowDecidesAboutASnapshotWhoseDeletionLostTheQuorum(boolean committed)
+            throws InterruptedException {
+        m1.end(m1.snapshots.create(volume, new NewVolumeSnapshot("s", "", null)));
+        var files = m1.places.of(volume);
+        Runnable unanswered =
+                () -> {
+                    if (committed) {
+                        cluster.run("DELETE FROM storage_volumes_snapshots");
+                    }
+                    throw new NoLeaderException("no quorum");
+                };
+
+        assertThatThrownBy(() -> new SnapshotFiles(files).delete("s", unanswered))
+                .hasMessage("no quorum");
+        m1.recovery.run();
+
+        assertThat(files.snapshots()).isEqualTo(committed ? List.of() : List.of("s"));
     }
 
     private String move(StoredVolume which, String pool) {
