@@ -133,6 +133,7 @@ final class InstanceTasks implements AutoCloseable {
                         () -> attempt(followNetworks),
                         () -> repeat(moves, volumes)));
         steps.add(() -> every(tidying, Duration.ZERO, UNKNOWN_DATA, alone(unknownData::reconcile)));
+        steps.add(() -> everyAlone(CLEAR_UP, unknownData::reconcileIfOutdated));
         begin(clock, steps);
     }
 

@@ -15,7 +15,6 @@ import dev.pileus.domain.storage.SnapshotFiles;
 import dev.pileus.domain.storage.VolumeDriver;
 import dev.pileus.domain.storage.VolumeName;
 import dev.pileus.domain.storage.VolumeName.Kind;
-import dev.pileus.domain.volumes.StoredVolume.StoredVolumeSnapshot;
 import dev.pileus.domain.volumes.Volumes;
 import dev.pileus.domain.warnings.WarningType;
 import dev.pileus.domain.warnings.WarningsService;
@@ -30,7 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Keeps a warning open for each pool, and for the image store, that holds data without a row. The
-/// first online member reports the shared pools. Not thread-safe.
+/// first online member reports the shared pools. Thread-safe.
 public final class UnknownDataWarnings {
     private static final Logger LOG = LoggerFactory.getLogger(UnknownDataWarnings.class);
     private static final int MOST_NAMED = 20;
@@ -43,7 +42,20 @@ public final class UnknownDataWarnings {
     private final Supplier<List<String>> unknownImages;
 
     /// What each pool held when it could last be listed.
-    private final Map<String, List<String>> lastSeen = new HashMap<>();
+    private final Map<String, List<Finding>> lastSeen = new HashMap<>();
+
+    private List<String> lastImages = List.of();
+
+    /// Whether the last search found files under the name of an incomplete row, which may not own
+    /// them.
+    private boolean undecided;
+
+    /// A volume or one of its snapshots.
+    ///
+    /// @param snapshot may be [VolumeDriver#CURRENT]
+    private record Item(VolumeName volume, String snapshot) {}
+
+    private record Finding(Item item, String description) {}
 
     /// Creates the reporter of one member.
     ///
@@ -64,20 +76,45 @@ public final class UnknownDataWarnings {
     }
 
     /// Raises and resolves the warnings to match the disks. Writes nothing if they already do.
-    public void reconcile() {
+    public synchronized void reconcile() {
         var messages = new HashMap<String, String>();
-        for (var pool : reportedPools()) {
+        var reported = reportedPools();
+        lastSeen.keySet().retainAll(reported);
+        undecided = false;
+        for (var pool : reported) {
             try {
                 lastSeen.put(pool, confirmed(() -> unknownIn(pool)));
             } catch (ApiException e) {
                 LOG.debug("Searches storage pool {} for unknown data later: {}", pool, e.text());
             }
-            message("Storage pool \"" + pool + "\"", lastSeen.getOrDefault(pool, List.of()))
+            var findings = lastSeen.getOrDefault(pool, List.of());
+            message(
+                            "Storage pool \"" + pool + "\"",
+                            findings.stream().map(Finding::description).toList())
                     .ifPresent(text -> messages.put(Urls.of("storage-pools", pool), text));
         }
-        message("The image store", confirmed(unknownImages))
+        lastImages = confirmed(unknownImages);
+        message("The image store", lastImages)
                 .ifPresent(text -> messages.put(Urls.of("images"), text));
         warnings.reconcile(WarningType.UNKNOWN_DATA, here.id(), messages);
+    }
+
+    /// Searches again if the last search was undecided, or a reported name has since got a row: its
+    /// warning would ask for the removal of data that is in use. Otherwise lists no pool.
+    public synchronized void reconcileIfOutdated() {
+        var imagesChanged = !lastImages.isEmpty() && !unknownImages.get().containsAll(lastImages);
+        if (undecided || imagesChanged || lastSeen.keySet().stream().anyMatch(this::isOutdated)) {
+            reconcile();
+        }
+    }
+
+    private boolean isOutdated(String pool) {
+        var findings = lastSeen.getOrDefault(pool, List.of());
+        if (findings.isEmpty()) {
+            return false;
+        }
+        var known = database.read(reader -> known(reader, pool));
+        return findings.stream().map(Finding::item).anyMatch(known::containsKey);
     }
 
     private List<String> reportedPools() {
@@ -90,41 +127,39 @@ public final class UnknownDataWarnings {
     }
 
     /// Returns what two searches find, since a rename or deletion can mislead one.
-    private static List<String> confirmed(Supplier<List<String>> search) {
+    private static <T> List<T> confirmed(Supplier<List<T>> search) {
         var first = Set.copyOf(search.get());
-        return first.isEmpty()
-                ? List.of()
-                : search.get().stream().filter(first::contains).sorted().toList();
+        return first.isEmpty() ? List.of() : search.get().stream().filter(first::contains).toList();
     }
 
-    private List<String> unknownIn(String pool) {
+    private List<Finding> unknownIn(String pool) {
         var driver = pools.volumes(pool);
-        var present = new HashMap<VolumeName, List<String>>();
+        var present = new ArrayList<Item>();
         for (var kind : List.of(Kind.CONTAINER, Kind.CUSTOM)) {
             driver.list(kind)
                     .forEach((name, snapshots) ->
-                            present.put(new VolumeName(kind, name), snapshots));
+                            present.addAll(items(new VolumeName(kind, name), snapshots)));
         }
-        present.keySet().removeIf(VolumeName::isTemporary);
+        present.removeIf(
+                item -> item.volume().isTemporary() || SnapshotFiles.isTemporary(item.snapshot()));
         var known = database.readLatest(reader -> known(reader, pool));
-        var unknown = new ArrayList<String>();
-        for (var entry : present.entrySet()) {
-            var volume = entry.getKey();
-            if (!known.containsKey(volume)) {
-                unknown.add(describe(driver, volume, VolumeDriver.CURRENT));
-            }
-            entry.getValue().stream()
-                    .filter(name -> !SnapshotFiles.isTemporary(name))
-                    .filter(name -> !known.getOrDefault(volume, List.of()).contains(name))
-                    .forEach(name -> unknown.add(describe(driver, volume, name)));
-        }
-        return unknown;
+        undecided |= present.stream().anyMatch(item -> !known.getOrDefault(item, true));
+        return present.stream()
+                .filter(item -> !known.containsKey(item))
+                .map(item -> new Finding(item, describe(driver, item.volume(), item.snapshot())))
+                .toList();
     }
 
-    /// Returns the volumes that the database expects this member to see in a pool, with their
-    /// snapshots.
-    private Map<VolumeName, List<String>> known(Reader reader, String pool) {
-        var known = new HashMap<VolumeName, List<String>>();
+    private static List<Item> items(VolumeName volume, List<String> snapshots) {
+        var items = new ArrayList<>(List.of(new Item(volume, VolumeDriver.CURRENT)));
+        snapshots.forEach(snapshot -> items.add(new Item(volume, snapshot)));
+        return items;
+    }
+
+    /// Returns the volumes and snapshots that the database expects this member to see in a pool,
+    /// and whether the row of each is complete.
+    private Map<Item, Boolean> known(Reader reader, String pool) {
+        var known = new HashMap<Item, Boolean>();
         var snapshots = SnapshotsRepository.names(reader);
         var instances =
                 SharedPools.isShared(reader, pool)
@@ -132,16 +167,19 @@ public final class UnknownDataWarnings {
                         : Instances.on(reader, here.id());
         for (var instance : instances) {
             if (InstanceVolumes.rootPool(instance.expandedDevices()).equals(pool)) {
-                known.put(
-                        VolumeName.container(instance.handle()),
-                        snapshots.getOrDefault(instance.id(), List.of()));
+                items(
+                                VolumeName.container(instance.handle()),
+                                snapshots.getOrDefault(instance.id(), List.of()))
+                        .forEach(item -> known.put(item, instance.whole()));
             }
         }
         for (var volume : Volumes.all(reader)) {
             if (volume.pool().equals(pool) && volume.isOn(here.id())) {
-                known.put(
-                        VolumeName.custom(volume.project(), volume.name()),
-                        volume.snapshots().stream().map(StoredVolumeSnapshot::name).toList());
+                var name = VolumeName.custom(volume.project(), volume.name());
+                known.put(new Item(name, VolumeDriver.CURRENT), volume.whole());
+                for (var snapshot : volume.snapshots()) {
+                    known.put(new Item(name, snapshot.name()), snapshot.whole());
+                }
             }
         }
         return known;
@@ -156,7 +194,7 @@ public final class UnknownDataWarnings {
         if (unknown.isEmpty()) {
             return Optional.empty();
         }
-        var named = String.join(", ", unknown.stream().limit(MOST_NAMED).toList());
+        var named = String.join(", ", unknown.stream().sorted().limit(MOST_NAMED).toList());
         var rest =
                 unknown.size() > MOST_NAMED
                         ? " and %d more".formatted(unknown.size() - MOST_NAMED)
