@@ -11,6 +11,7 @@ import dev.pileus.model.store.MemberImage.MemberLoad;
 import dev.pileus.model.store.ParallelReads;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
@@ -52,6 +53,32 @@ public record HeldMemory(Map<InstanceKey, Long> containers) {
                 .map(held -> held.containers.get(InstanceKey.of(instance)))
                 .map(OptionalLong::of)
                 .orElse(OptionalLong.empty());
+    }
+
+    /// Returns what those of a member's instances hold for which [#of] tells. Virtual machines
+    /// together hold no more than the member's shared memory, since they may not have used their
+    /// size.
+    public static Map<InstanceKey, Long> on(
+            ClusterImage image, String member, List<Instance> residents) {
+        double share =
+                image.member(member)
+                        .flatMap(MemberImage::load)
+                        .map(load -> usedShare(load, residents))
+                        .orElse(1.0);
+        var held = new HashMap<InstanceKey, Long>();
+        for (var instance : residents) {
+            double scale = InstanceMemory.usesSharedMemory(instance) ? share : 1;
+            of(image, instance)
+                    .ifPresent(bytes -> held.put(InstanceKey.of(instance), (long) (bytes * scale)));
+        }
+        return held;
+    }
+
+    /// Returns 1 if the member does not report its shared memory.
+    private static double usedShare(MemberLoad load, List<Instance> residents) {
+        long sizes = InstanceMemory.sharedByMachines(residents, load.memoryTotal());
+        long shared = load.report().state().map(state -> state.sysinfo().sharedRam()).orElse(0L);
+        return shared > 0 && shared < sizes ? (double) shared / sizes : 1;
     }
 
     /// Returns the image with its containers measured; blocks for one request per member that runs

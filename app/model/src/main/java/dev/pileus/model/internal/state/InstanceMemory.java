@@ -42,9 +42,14 @@ public final class InstanceMemory {
     /// pages are no shared memory: every server counts them as used.
     public static long sharedByMachines(Collection<Instance> residents, long total) {
         return residents.stream()
-                .filter(instance -> instance.isVirtualMachine() && instance.isUp())
-                .filter(machine -> !Flags.isOn(machine.setting("limits.memory.hugepages")))
+                .filter(InstanceMemory::usesSharedMemory)
                 .mapToLong(machine -> machineSize(machine, total))
                 .sum();
+    }
+
+    static boolean usesSharedMemory(Instance instance) {
+        return instance.isVirtualMachine()
+                && instance.isUp()
+                && !Flags.isOn(instance.setting("limits.memory.hugepages"));
     }
 }

@@ -3,6 +3,7 @@ package dev.pileus.model.internal.state;
 import dev.pileus.api.Instance;
 import dev.pileus.model.internal.state.MemoryReading.Source;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.MemberImage.MemberLoad;
 import dev.pileus.model.text.Phrase;
@@ -27,16 +28,17 @@ public record MemberMemory(long used, long total, long doubt, Source source, boo
         return image.member(member)
                 .flatMap(MemberImage::load)
                 .filter(load -> load.memoryTotal() > 0)
-                .map(load -> of(image, load, source(image, member), residents));
+                .map(load -> of(image, member, load, residents));
     }
 
     private static MemberMemory of(
-            ClusterImage image, MemberLoad load, Source source, List<Instance> residents) {
+            ClusterImage image, String member, MemberLoad load, List<Instance> residents) {
+        var source = source(image, member);
         boolean zfs =
                 image.definitions().pools().stream().anyMatch(pool -> pool.driver().equals("zfs"));
         long doubt =
                 zfs || source == Source.STATE
-                        ? Math.max(0, load.memoryUsed() - explained(image, load, source, residents))
+                        ? Math.max(0, load.memoryUsed() - explained(image, member, load, residents))
                         : 0;
         return new MemberMemory(load.memoryUsed(), load.memoryTotal(), doubt, source, zfs);
     }
@@ -50,12 +52,14 @@ public record MemberMemory(long used, long total, long doubt, Source source, boo
 
     /// Returns the memory that instances are known to hold, and that is therefore no cache.
     private static long explained(
-            ClusterImage image, MemberLoad load, Source source, List<Instance> residents) {
+            ClusterImage image, String member, MemberLoad load, List<Instance> residents) {
+        var source = source(image, member);
+        var held = HeldMemory.on(image, member, residents);
         long sum = 0;
         for (var instance : residents) {
             // The state of a container includes its page cache, but not the cache of ZFS.
             long sampled = source == Source.STATE ? 0 : MeasuredUsage.of(image, instance).memory();
-            sum += HeldMemory.of(image, instance).orElse(sampled);
+            sum += held.getOrDefault(InstanceKey.of(instance), sampled);
         }
         return Math.max(
                 sum, load.report().state().map(state -> state.sysinfo().sharedRam()).orElse(0L));

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.model.internal.balance.BalanceProposal.Memory;
 import dev.pileus.model.internal.balance.moves.BalanceRequest.Reason;
 import dev.pileus.model.internal.state.HeldMemory;
+import dev.pileus.model.internal.state.MemberMemory;
 import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.store.ClusterImage;
@@ -92,6 +93,22 @@ class BalanceDoubtTest {
                 .startsWith("The cluster is balanced.")
                 .contains("the cache of ZFS");
         assertThat(text(propose(cluster.unmeasured()))).startsWith("Balance has no move");
+    }
+
+    @Test
+    void idleMachinesDoNotExplainAZfsCache() {
+        var cluster =
+                new Sketch(64, 64)
+                        .add(container("a", "m1", 16).vm(), container("b", "m1", 16).vm());
+        cluster.scene.pool("tank", "zfs");
+        cluster.sharedGib.put("m1", 32L);
+        assertThat(propose(cluster.image()).moves()).hasSize(1);
+
+        cluster.sharedGib.put("m1", 2L);
+
+        assertThat(MemberMemory.of(cluster.image(), "m1").orElseThrow().doubt())
+                .isEqualTo(30 * GIB);
+        assertThat(propose(cluster.image()).moves()).isEmpty();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.pileus.model.internal.balance;
 
+import dev.pileus.api.Json;
+import dev.pileus.api.MemberState;
 import dev.pileus.api.StatusCode;
 import dev.pileus.model.internal.state.ApartRules;
 import dev.pileus.model.internal.state.HeldMemory;
@@ -11,6 +13,7 @@ import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.MemberImage.MemberLoad;
+import dev.pileus.model.store.MemberReport;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -30,6 +33,9 @@ public final class Sketch {
 
     /// The GiB that members use besides their instances.
     final Map<String, Long> otherGib = new HashMap<>();
+
+    /// The GiB of shared memory, for the members that report it.
+    final Map<String, Long> sharedGib = new HashMap<>();
 
     /// Creates the members m1, m2 and so on with sizes in GiB; 0 for one whose memory is unknown.
     public Sketch(long... sizes) {
@@ -115,6 +121,15 @@ public final class Sketch {
                         total(member.name()),
                         Optional.empty(),
                         pools);
+        var shared = sharedGib.get(member.name());
+        if (shared != null) {
+            var state =
+                    Json.mapper()
+                            .convertValue(
+                                    Map.of("sysinfo", Map.of("shared_ram", shared * GIB)),
+                                    MemberState.class);
+            load = load.with(new MemberReport(Optional.of(state), Optional.empty()));
+        }
         return new MemberImage(
                 member.member(),
                 Optional.of(load).filter(one -> one.memoryTotal() > 0),

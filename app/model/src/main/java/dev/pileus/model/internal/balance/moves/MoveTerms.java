@@ -12,6 +12,7 @@ import dev.pileus.model.internal.state.PlacementGroups;
 import dev.pileus.model.plan.EligibleMembers;
 import dev.pileus.model.plan.InstancePrediction;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -29,8 +30,8 @@ public final class MoveTerms {
     /// The part of the estimates that a member's memory in use can account for, at most 1.
     private final Map<String, Double> scales = new HashMap<>();
 
-    /// The same for what instances are known to hold: a virtual machine may not have used its size.
-    private final Map<String, Double> heldScales = new HashMap<>();
+    /// What instances are known to hold, together no more than their member has in use.
+    private final Map<InstanceKey, Long> holdings = new HashMap<>();
 
     public MoveTerms(ClusterImage image) {
         this.image = image;
@@ -41,13 +42,10 @@ public final class MoveTerms {
         work = OwnWork.of(image);
         residents.forEach((member, all) -> {
             double needed = all.stream().mapToLong(this::needed).sum();
-            double held =
-                    all.stream()
-                            .mapToLong(instance -> HeldMemory.of(image, instance).orElse(0))
-                            .sum();
+
             long used = memory.of(member).map(MemberMemory::used).orElse(0L);
             scales.put(member, needed > used ? used / needed : 1);
-            heldScales.put(member, held > used ? used / held : 1);
+            addHoldings(HeldMemory.on(image, member, all), used);
         });
     }
 
@@ -110,9 +108,13 @@ public final class MoveTerms {
 
     /// Returns the bytes that a move is known to free; 0 for an instance that was not measured.
     public long held(Instance instance) {
-        return (long)
-                (HeldMemory.of(image, instance).orElse(0)
-                        * heldScales.getOrDefault(instance.location(), 1.0));
+        return holdings.getOrDefault(InstanceKey.of(instance), 0L);
+    }
+
+    private void addHoldings(Map<InstanceKey, Long> ofMember, long used) {
+        double sum = ofMember.values().stream().mapToLong(Long::longValue).sum();
+        double scale = sum > used ? used / sum : 1;
+        ofMember.forEach((instance, bytes) -> holdings.put(instance, (long) (bytes * scale)));
     }
 
     /// Returns the bytes that a target must have free.
