@@ -211,8 +211,15 @@ public record TransferSurvey(
     List<Postcondition> expectedDeletions() {
         var volumes = deletedVolumes().stream().map(one -> StoredObjects.volume(one.entity()));
         return Stream.concat(Stream.of(StoredObjects.instance(key())), volumes)
+                .map(this::namedWithSource)
                 .map(Stored::isGone)
                 .toList();
+    }
+
+    private Stored namedWithSource(Stored original) {
+        return new Stored(
+                new Phrase.Joined(":", List.of(Phrase.verbatim(source.name()), original.name())),
+                original.reader());
     }
 
     /// Returns the volumes that only the original uses, and whose exports hold all their files.
