@@ -10,7 +10,6 @@ import dev.pileus.model.internal.balance.moves.MoveForecast;
 import dev.pileus.model.internal.balance.moves.MoveTerms;
 import dev.pileus.model.internal.state.ApartRules;
 import dev.pileus.model.internal.state.ApartRules.Break;
-import dev.pileus.model.internal.state.HeldMemory;
 import dev.pileus.model.internal.state.PlacementGroups;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
@@ -48,7 +47,7 @@ public final class Balancer {
     }
 
     /// Proposes the same moves for the same state. Asks no server, but takes seconds for the
-    /// largest clusters. Moves a container for its memory only if [HeldMemory] has measured it.
+    /// largest clusters. Moves a container for its memory only if `HeldMemory` has measured it.
     public static BalanceProposal propose(ClusterImage image, BalanceLimits limits) {
         if (Headroom.of(image, List.of()) instanceof Headroom.Unknown(var reason)) {
             return impossible(reason);

@@ -4,7 +4,6 @@ import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.backup.worth.ProofResult;
 import dev.pileus.model.internal.backup.worth.ProofResult.Tested;
-import dev.pileus.model.internal.backup.worth.ProofResults;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.Comparator;
@@ -24,7 +23,7 @@ public record NewestCopy(StoredBackup backup, BackupItem item, List<ProofResult>
 
         /// Starts a collection.
         ///
-        /// @param results from [ProofResults#read]
+        /// @param results from `BackupWorth.results`
         public Collector(List<ProofResult> results) {
             tests = results.stream().collect(Collectors.groupingBy(ProofResult::instance));
         }
