@@ -102,7 +102,7 @@ public final class ScriptedScene {
                                         .formatted(
                                                 9000 - free,
                                                 free == 2 ? "{\"vendor\":\"Acme\"}" : ""));
-        return new MemberLoad(OptionalDouble.of(0), processors, 0, 0, Optional.empty(), Map.of())
+        return new MemberLoad(OptionalDouble.of(0), processors, 0, 9000, Optional.empty(), Map.of())
                 .with(new MemberReport(Optional.of(state), Optional.of(PackedJson.of(resources))));
     }
 
