@@ -16,7 +16,7 @@ import java.util.List;
 /// @param source its text if it is a Java source that still exists, or else empty
 /// @param age the number of commits since its last change; 0 also if that is not committed
 record RecentChange(String file, String source, int age) {
-    /// A clone cannot tell which commits CI has seen, and a submission has fewer than these.
+    /// A clone cannot tell which commits CI has seen, and older changes would hardly count.
     private static final int COMMITS = 60;
 
     private static final String NEXT_COMMIT = "//";
