@@ -4,6 +4,7 @@ import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.internal.DataIdentity;
+import dev.pileus.model.internal.effect.PlanWrapper;
 import dev.pileus.model.services.internal.HostService;
 import dev.pileus.model.services.internal.HostServices;
 import dev.pileus.model.services.internal.ServiceAnswer;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 /// @param warnings shown before the plan runs, and again once it has
 /// @param outage the statement to confirm if the plan itself cuts networks off
 public record HostServicePlan(PlannedChange draft, List<Remark> warnings, Optional<Phrase> outage)
-        implements PlannedChange {
+        implements PlannedChange, PlanWrapper {
     public static PlannedChange evacuation(PlannedChange draft, ClusterImage image, String member) {
         var answers = HostServices.forReboot(image, List.of(member));
         answers.values().removeIf(ServiceAnswer::isYes);

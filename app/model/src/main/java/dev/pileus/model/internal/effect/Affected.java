@@ -1,0 +1,34 @@
+package dev.pileus.model.internal.effect;
+
+import dev.pileus.model.store.InstanceKey;
+
+/// The subject of an [Effect].
+///
+/// @param name as users know it, and distinct among the subjects of its type in one plan
+public record Affected(Type type, String name) {
+
+    /// What a headline counts.
+    public enum Type {
+        INSTANCE,
+        VOLUME,
+        SNAPSHOT,
+        BACKUP,
+        IMAGE,
+        POOL,
+        DISK,
+        PORT,
+        NETWORK,
+        SERVICE,
+        CLIENT,
+        MEMBER,
+        DATABASE,
+        /// A profile, a project, or another set of settings.
+        DEFINITION
+    }
+
+    public static final Affected DATABASE = new Affected(Type.DATABASE, "");
+
+    public static Affected of(InstanceKey instance) {
+        return new Affected(Type.INSTANCE, instance.title());
+    }
+}

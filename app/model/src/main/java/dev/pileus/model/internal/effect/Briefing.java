@@ -1,0 +1,109 @@
+package dev.pileus.model.internal.effect;
+
+import dev.pileus.model.internal.text.ShownRemarks;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// A plan, a verdict or a result as users read it: a headline, and one line for each effect, the
+/// worst first. The window draws it, and the command line prints it.
+///
+/// @param headline empty if nothing needs attention
+/// @param notes what is folded away with the steps
+public record Briefing(Tone tone, Phrase headline, List<Line> lines, List<Remark> notes) {
+
+    private static final List<Tone> WORST_FIRST =
+            List.of(Tone.DANGER, Tone.CAUTION, Tone.ACCENT, Tone.NEUTRAL, Tone.OK);
+
+    public Briefing {
+        lines = List.copyOf(lines);
+        notes = List.copyOf(notes);
+    }
+
+    /// The effects of one kind and cause, or a remark that no effect stands for.
+    ///
+    /// @param remark what is always shown
+    /// @param grounds what is shown on request
+    public record Line(Remark remark, List<Remark> grounds, List<Effect> effects) {
+
+        public static Line of(Remark remark) {
+            return new Line(remark, List.of(), List.of());
+        }
+
+        public Optional<Effect.Kind> kind() {
+            return effects.stream().findFirst().map(Effect::kind);
+        }
+
+        /// Returns the first remedy of the line's effects.
+        public Optional<Effect.Remedy> remedy() {
+            return effects.stream().flatMap(effect -> effect.remedy().stream()).findFirst();
+        }
+
+        /// Ranks a danger below the loss of data, and a caution below what stays down.
+        private int rank() {
+            int ofRemark =
+                    switch (remark.tone()) {
+                        case DANGER -> Effect.Kind.DATA_LOST.ordinal();
+                        case CAUTION -> Effect.Kind.DOWN_UNTIL_RESTORE.ordinal();
+                        case ACCENT, NEUTRAL, OK -> Effect.Kind.NOTE.ordinal();
+                    };
+            return kind().map(Effect.Kind::ordinal).orElse(ofRemark);
+        }
+    }
+
+    /// Arranges effects and remarks. A remark that is the ground of an effect is folded behind it;
+    /// any other danger or caution keeps a line of its own.
+    public static Briefing of(List<Effect> effects, List<Remark> remarks, Messages messages) {
+        var folded = new HashSet<Remark>();
+        effects.forEach(effect -> folded.addAll(effect.grounds()));
+        var others = remarks.stream().filter(remark -> !folded.contains(remark)).toList();
+        var lines = new ArrayList<>(EffectTexts.lines(effects));
+        var notes = new ArrayList<Remark>();
+        int warnings = 0;
+        for (var remark : ShownRemarks.of(others, messages)) {
+            switch (remark.tone()) {
+                case NEUTRAL, ACCENT -> notes.add(remark);
+                case OK -> lines.add(withFoldedDetail(remark));
+                case CAUTION, DANGER -> {
+                    lines.add(Line.of(remark));
+                    warnings++;
+                }
+            }
+        }
+        lines.sort(Comparator.comparingInt(Line::rank));
+        var tone =
+                lines.stream()
+                        .map(line -> line.remark().tone())
+                        .min(Comparator.comparingInt(WORST_FIRST::indexOf))
+                        .orElse(Tone.NEUTRAL);
+        return new Briefing(tone, EffectTexts.headline(effects, warnings), lines, notes);
+    }
+
+    private static Line withFoldedDetail(Remark remark) {
+        var grounds =
+                remark.detail().equals(Phrase.verbatim(""))
+                        ? List.<Remark>of()
+                        : List.of(new Remark(Tone.NEUTRAL, remark.detail()));
+        return new Line(new Remark(remark.tone(), remark.headline()), grounds, List.of());
+    }
+
+    /// Returns a copy under another headline, with further lines on top. Its colour is never better
+    /// than that of a warning below.
+    public Briefing under(Tone headTone, Phrase head, List<Line> first) {
+        boolean worse = tone == Tone.DANGER || (tone == Tone.CAUTION && headTone != Tone.DANGER);
+        var all = Stream.concat(first.stream(), lines.stream()).toList();
+        return new Briefing(worse ? tone : headTone, head, all, notes);
+    }
+
+    /// Returns the kind of the worst effect; empty if there is no effect.
+    public Optional<Effect.Kind> worst() {
+        return lines.stream().flatMap(line -> line.kind().stream()).min(Comparator.naturalOrder());
+    }
+}

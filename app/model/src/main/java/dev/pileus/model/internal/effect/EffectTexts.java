@@ -1,0 +1,119 @@
+package dev.pileus.model.internal.effect;
+
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/// Words effects as lines and as a headline.
+final class EffectTexts {
+
+    /// The most subjects that a line names; its grounds name them all.
+    private static final int MOST_NAMED = 4;
+
+    /// The most lines for one statement. With more reasons it gets one line, and they are folded.
+    private static final int MOST_REASONS = 3;
+
+    private static final Phrase NONE = Phrase.verbatim("");
+
+    private static final Comparator<Effect> WORST_FIRST =
+            Comparator.comparing(Effect::kind)
+                    .thenComparing(effect -> !effect.certain())
+                    .thenComparing(effect -> effect.subject().type());
+
+    private EffectTexts() {}
+
+    static List<Briefing.Line> lines(List<Effect> effects) {
+        var lines = new ArrayList<Briefing.Line>();
+        for (var alike : grouped(effects, effect -> List.of(effect.kind(), statement(effect)))) {
+            var causes = grouped(alike, Effect::cause);
+            if (causes.size() <= MOST_REASONS) {
+                causes.forEach(cause -> lines.add(line(cause, List.of(cause))));
+            } else {
+                lines.add(line(alike, causes));
+            }
+        }
+        return lines;
+    }
+
+    private static Briefing.Line line(List<Effect> effects, List<List<Effect>> causes) {
+        var brief = remark(effects, MOST_NAMED);
+        var shown = causes.size() == 1 ? brief : new Remark(brief.tone(), brief.headline());
+        var grounds = new LinkedHashSet<Remark>();
+        causes.forEach(cause -> grounds.add(remark(cause, Integer.MAX_VALUE)));
+        grounds.remove(shown);
+        effects.forEach(effect -> grounds.addAll(effect.grounds()));
+        return new Briefing.Line(shown, List.copyOf(grounds), effects);
+    }
+
+    private static Remark remark(List<Effect> alike, int mostNamed) {
+        var first = alike.getFirst();
+        var names = subjects(alike).stream().map(Affected::name).toList();
+        var text =
+                Phrase.of(statement(first), Phrase.firstOf(names, mostNamed, ", "), names.size());
+        return new Remark(first.tone(), text, first.cause().reason());
+    }
+
+    private static String statement(Effect effect) {
+        return effect.cause().statement() + (effect.certain() ? "" : ".may");
+    }
+
+    /// Counts the subjects of each kind of effect, the worst first, and then the other warnings.
+    static Phrase headline(List<Effect> effects, int warnings) {
+        var notable = effects.stream().filter(effect -> effect.kind() != Effect.Kind.NOTE).toList();
+        var sentences = new ArrayList<Phrase>();
+        for (var alike : grouped(notable, EffectTexts::headlineKey)) {
+            var counts =
+                    grouped(alike, effect -> effect.subject().type()).stream()
+                            .map(EffectTexts::count)
+                            .reduce((first, second) -> Phrase.of("effect.and", first, second))
+                            .orElseThrow();
+            var sentence = Phrase.of(headlineKey(alike.getFirst()), counts, subjects(alike).size());
+            sentences.add(new Phrase.Told(new Capitalized(sentence)));
+        }
+        if (warnings > 0) {
+            sentences.add(Phrase.of("effect.warnings", warnings));
+        }
+        return sentences.isEmpty() ? NONE : new Phrase.Joined(" ", sentences);
+    }
+
+    /// A sentence that may begin with a noun, such as "the database", instead of a number.
+    private record Capitalized(Phrase sentence) implements Function<Messages, String> {
+        @Override
+        public String apply(Messages messages) {
+            var text = messages.text(sentence);
+            return Character.toUpperCase(text.charAt(0)) + text.substring(1);
+        }
+    }
+
+    private static String headlineKey(Effect effect) {
+        var kind =
+                effect.kind() == Effect.Kind.DOWN_UNTIL_RESTORE ? Effect.Kind.DOWN : effect.kind();
+        return "effect.headline." + kind + (effect.certain() ? "" : ".may");
+    }
+
+    private static Phrase count(List<Effect> ofType) {
+        return Phrase.of(
+                "effect.count." + ofType.getFirst().subject().type(), subjects(ofType).size());
+    }
+
+    private static List<Affected> subjects(List<Effect> effects) {
+        return effects.stream().map(Effect::subject).distinct().toList();
+    }
+
+    private static List<List<Effect>> grouped(List<Effect> effects, Function<Effect, Object> key) {
+        var groups =
+                effects.stream()
+                        .sorted(WORST_FIRST)
+                        .collect(
+                                Collectors.groupingBy(
+                                        key, LinkedHashMap::new, Collectors.toList()));
+        return List.copyOf(groups.values());
+    }
+}
