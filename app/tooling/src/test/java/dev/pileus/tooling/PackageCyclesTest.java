@@ -25,6 +25,7 @@ class PackageCyclesTest {
     /// cycle.
     private static final List<ForcedCycle> FORCED =
             List.of(
+                    new ForcedCycle("change.PlanRunner", "run", "internal.steps"),
                     new ForcedCycle("health.HealthChecks", "assess", "health.internal"),
                     new ForcedCycle("history.EntryTexts", "sentence", "internal.history"),
                     new ForcedCycle("plan.EvacuationPlan", "of", "internal.forecast.start"),
@@ -51,6 +52,7 @@ class PackageCyclesTest {
                     "services",
                     "change",
                     "readback",
+                    "steps",
                     "calls");
 
     @ArchTest

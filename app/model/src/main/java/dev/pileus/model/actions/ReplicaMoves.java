@@ -9,7 +9,7 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.internal.forecast.start.ReplicaMove;
 import dev.pileus.model.internal.maintenance.Relocation;
-import dev.pileus.model.internal.readback.LostAnswers;
+import dev.pileus.model.internal.steps.OperationWatch;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Language;
@@ -60,7 +60,7 @@ record ReplicaMoves(ServerApi server, EvacuationPlan plan) {
             try {
                 carry(relocation, instance.isUp());
             } catch (ClientException | FailedException failure) {
-                if (marks && !LostAnswers.mayHaveTakenEffect(failure)) {
+                if (marks && !OperationWatch.mayHaveTakenEffect(failure)) {
                     unmarkIfHere(key, failure);
                 }
                 throw failure;

@@ -9,6 +9,7 @@ import dev.pileus.model.connections.internal.WorkEvents;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.readback.ResultFinding;
+import dev.pileus.model.internal.steps.PlanRuns;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -33,6 +34,10 @@ import org.slf4j.LoggerFactory;
 /// user consent) whether a dialog, a gesture or a command starts the plan. Thread-safe.
 public final class PlanRunner {
     private static final Logger LOG = LoggerFactory.getLogger(PlanRunner.class);
+
+    static {
+        PlanRuns.register(permit -> permit.readBack);
+    }
 
     private final @Nullable ServerApi server;
     private final Supplier<ConnectionMark> mark;
@@ -71,8 +76,10 @@ public final class PlanRunner {
     /// skip its checks.
     public static final class Permit {
         private final @Nullable ServerApi server;
+        private final ReadBack readBack;
 
-        private Permit(@Nullable ServerApi server) {
+        private Permit(@Nullable ServerApi server, ReadBack readBack) {
+            this.readBack = readBack;
             this.server = server;
         }
 
@@ -176,7 +183,8 @@ public final class PlanRunner {
         long begun = System.nanoTime();
         Outcome outcome;
         try {
-            outcome = readBack.binding().call(() -> plan.run(new Permit(server), progress));
+            outcome =
+                    readBack.binding().call(() -> plan.run(new Permit(server, readBack), progress));
         } catch (RuntimeException thrown) {
             events.publish(PlanEvents.failure(plan).withError(ErrorTexts.of(thrown)));
             throw thrown;

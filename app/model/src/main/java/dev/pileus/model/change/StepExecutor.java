@@ -5,13 +5,13 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.PlanSheet.State;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
-import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.internal.readback.Expecting;
-import dev.pileus.model.internal.readback.LostAnswers;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.readback.ServerChange;
 import dev.pileus.model.internal.readback.UnknownResultException;
+import dev.pileus.model.internal.steps.OperationWatch;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -38,14 +38,15 @@ final class StepExecutor {
     private final ServerApi server;
     private final Progress progress;
     private final Map<Object, State> states = new ConcurrentHashMap<>();
-    private final ReadBack readBack = ReadBack.current();
+    private final ReadBack readBack;
     private final IdentityHashMap<StepPlan.Step, List<Postcondition>> expected =
             new IdentityHashMap<>();
     private final List<Remark> failures = new CopyOnWriteArrayList<>();
 
-    StepExecutor(StepPlan plan, ServerApi server, Progress progress) {
+    StepExecutor(StepPlan plan, StepContext context, Progress progress) {
         this.plan = plan;
-        this.server = server;
+        this.server = context.server();
+        this.readBack = context.readBack();
         this.progress = progress;
     }
 
@@ -130,13 +131,9 @@ final class StepExecutor {
         tell(step, new State(Phrase.of("plan.stage.running"), Tone.OK));
         try {
             share.accept(0);
-            readBack.binding(step)
-                    .where(Task.STOPPED, progress::isStopped)
-                    .where(Task.DIFFERENCES, readBack::note)
-                    .run(() -> {
-                        step.task().run(server, share);
-                        readBack.expect(expected.getOrDefault(step, List.of()));
-                    });
+            var attempt = readBack.attempt(step);
+            new StepContext(server, progress::isStopped, share, attempt).run(step.task());
+            attempt.expect(expected.getOrDefault(step, List.of()));
             tell(step, State.DONE);
         } catch (ClientException | UncheckedIOException refusal) {
             failed(step, refusal, Optional.empty(), ErrorTexts.of(refusal));
@@ -163,7 +160,7 @@ final class StepExecutor {
             StepPlan.Step step, RuntimeException cause, Optional<Phrase> result, Phrase words) {
         if (result.isEmpty()
                 && step.task() instanceof ServerChange
-                && LostAnswers.mayHaveTakenEffect(cause)) {
+                && OperationWatch.mayHaveTakenEffect(cause)) {
             unknown(step, cause, words);
         } else {
             report(step, cause, "plan.stage.failed", result.orElse(plan.failure(step)), words);

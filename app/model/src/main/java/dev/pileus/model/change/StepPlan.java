@@ -8,6 +8,7 @@ import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.StatedResults;
 import dev.pileus.model.internal.state.ShutdownLimit;
 import dev.pileus.model.internal.state.ShutdownLimit.Stopping;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -240,6 +241,6 @@ public interface StepPlan extends PlannedChange {
 
     @Override
     default Outcome run(PlanRunner.Permit permit, Progress progress) {
-        return new StepExecutor(this, permit.server(), progress).run();
+        return new StepExecutor(this, StepContext.of(permit, progress), progress).run();
     }
 }

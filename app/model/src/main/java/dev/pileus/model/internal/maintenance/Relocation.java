@@ -10,9 +10,9 @@ import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.internal.backup.pause.PauseMark.Work;
 import dev.pileus.model.internal.backup.pause.StopMarks;
 import dev.pileus.model.internal.power.InstanceStop;
-import dev.pileus.model.internal.readback.LostAnswers;
 import dev.pileus.model.internal.readiness.ReadinessCheck;
 import dev.pileus.model.internal.state.ShutdownLimit;
+import dev.pileus.model.internal.steps.OperationWatch;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
@@ -44,14 +44,14 @@ public record Relocation(InstanceKey instance, String target) {
         } catch (ClientException | FailedException failure) {
             StopMarks.end(server, instance);
             // Passes no cause on, since the move is not in doubt: it was never requested.
-            throw LostAnswers.mayHaveTakenEffect(failure)
+            throw OperationWatch.mayHaveTakenEffect(failure)
                     ? new FailedException(advice("members.move.mayBeStopped", failure))
                     : failure;
         }
         try {
             move(server, false);
         } catch (ClientException | FailedException failure) {
-            throw LostAnswers.mayHaveTakenEffect(failure)
+            throw OperationWatch.mayHaveTakenEffect(failure)
                     ? failed("members.move.keptStopped", failure)
                     : startedAgain(server, failure);
         }
@@ -63,7 +63,7 @@ public record Relocation(InstanceKey instance, String target) {
             start(server);
         } catch (ClientException | FailedException failure) {
             var key =
-                    LostAnswers.mayHaveTakenEffect(failure)
+                    OperationWatch.mayHaveTakenEffect(failure)
                             ? "members.move.startUnknown"
                             : "members.move.notStarted";
             throw new FailedException(
@@ -117,7 +117,7 @@ public record Relocation(InstanceKey instance, String target) {
             return failure;
         } catch (ClientException | FailedException stopped) {
             var key =
-                    LostAnswers.mayHaveTakenEffect(stopped)
+                    OperationWatch.mayHaveTakenEffect(stopped)
                             ? "members.move.mayBeStopped"
                             : "members.move.leftStopped";
             var leftStopped = failed(key, failure);

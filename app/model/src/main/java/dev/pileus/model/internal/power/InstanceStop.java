@@ -6,14 +6,14 @@ import dev.pileus.base.internal.Deadline;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.internal.calls.Reads;
-import dev.pileus.model.internal.readback.LostAnswers;
-import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.internal.state.ShutdownLimit;
+import dev.pileus.model.internal.steps.OperationWatch;
+import dev.pileus.model.internal.steps.ReleasedTasks;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
@@ -29,22 +29,32 @@ public final class InstanceStop {
 
     private InstanceStop() {}
 
+    public static void shutDown(ServerApi server, ShutdownLimit limit) {
+        shutDown(ReleasedTasks.context(server), limit);
+    }
+
+    public static void force(ServerApi server, InstanceKey key) {
+        force(ReleasedTasks.context(server), key);
+    }
+
     /// Shuts an instance down and waits for that. Uses force only if the limit allows it and has
     /// run out, and reports that as a difference of the running plan.
-    public static void shutDown(ServerApi server, ShutdownLimit limit) {
+    public static void shutDown(StepContext context, ShutdownLimit limit) {
+        var server = context.server();
         var key = limit.instance();
         if (limit.forces() && limit.seconds() == 0) {
-            force(server, key);
-            ReadBack.running().ifPresent(readBack -> readBack.note(forced(limit)));
+            force(context, key);
+            context.readBack().note(forced(limit));
             return;
         }
         var end = Deadline.in(limit.duration().minus(CLOCK_TOLERANCE));
         try {
-            OperationWaiter.finish(
-                    server, requestShutdown(server, limit), SERVER_TIMEOUT.plus(limit.duration()));
+            context.finish(requestShutdown(server, limit), SERVER_TIMEOUT.plus(limit.duration()));
         } catch (ClientException | FailedException failure) {
             // An early failure, as of a busy instance, does not mean that the guest is too slow.
-            if (!end.passed() || Task.isStopped() || LostAnswers.mayHaveTakenEffect(failure)) {
+            if (!end.passed()
+                    || context.isStopped()
+                    || OperationWatch.mayHaveTakenEffect(failure)) {
                 throw failure;
             }
             if (hasStopped(server, key)) {
@@ -53,27 +63,28 @@ public final class InstanceStop {
             if (!limit.forces()) {
                 throw failure;
             }
-            forceAfterLimit(server, limit);
+            forceAfterLimit(context, limit);
         }
     }
 
     /// Goes on if the request fails but the instance is down, which would otherwise stay stopped.
     /// That is a difference too, since nothing tells whether the guest has finished its shutdown.
-    private static void forceAfterLimit(ServerApi server, ShutdownLimit limit) {
+    private static void forceAfterLimit(StepContext context, ShutdownLimit limit) {
         try {
-            force(server, limit.instance());
+            force(context, limit.instance());
         } catch (ClientException | FailedException failure) {
-            if (LostAnswers.mayHaveTakenEffect(failure) || !hasStopped(server, limit.instance())) {
+            if (OperationWatch.mayHaveTakenEffect(failure)
+                    || !hasStopped(context.server(), limit.instance())) {
                 throw failure;
             }
         }
         var finding = ResultFinding.differs(forced(limit), Phrase.of("pause.forced.advice"));
-        ReadBack.running().ifPresent(readBack -> readBack.found(finding));
+        context.readBack().found(finding);
     }
 
     /// Stops an instance at once and waits for that.
-    public static void force(ServerApi server, InstanceKey key) {
-        OperationWaiter.finish(server, requestForce(server, key), SERVER_TIMEOUT);
+    public static void force(StepContext context, InstanceKey key) {
+        context.finish(requestForce(context.server(), key), SERVER_TIMEOUT);
     }
 
     /// Begins a shutdown, for a caller that follows the operation itself.

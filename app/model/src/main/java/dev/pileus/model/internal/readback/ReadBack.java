@@ -28,15 +28,15 @@ public final class ReadBack {
     public static final ScopedValue<Timer> TIMER = ScopedValue.newInstance();
 
     private static final ScopedValue<ReadBack> CURRENT = ScopedValue.newInstance();
-    private static final ScopedValue<Object> STEP = ScopedValue.newInstance();
 
     private final Poller poller;
     private final Consumer<Phrase> activity;
     private final Map<Object, List<Postcondition>> completedSteps;
-    private final AtomicLong spentNanos = new AtomicLong();
-    private final Queue<Due> due = new ConcurrentLinkedQueue<>();
-    private final Queue<Postcondition> checked = new ConcurrentLinkedQueue<>();
-    private final Queue<ResultFinding> findings = new ConcurrentLinkedQueue<>();
+    private final AtomicLong spentNanos;
+    private final Queue<Due> due;
+    private final Queue<Postcondition> checked;
+    private final Queue<ResultFinding> findings;
+    private final @Nullable Object step;
 
     /// Creates the read-back of one run.
     ///
@@ -52,6 +52,22 @@ public final class ReadBack {
         this.poller = new Poller(server, TIMER.orElse(Timer.SYSTEM), stopped);
         this.activity = activity;
         this.completedSteps = completedSteps;
+        this.spentNanos = new AtomicLong();
+        this.due = new ConcurrentLinkedQueue<>();
+        this.checked = new ConcurrentLinkedQueue<>();
+        this.findings = new ConcurrentLinkedQueue<>();
+        this.step = null;
+    }
+
+    private ReadBack(ReadBack run, Object step) {
+        this.poller = run.poller;
+        this.activity = run.activity;
+        this.completedSteps = run.completedSteps;
+        this.spentNanos = run.spentNanos;
+        this.due = run.due;
+        this.checked = run.checked;
+        this.findings = run.findings;
+        this.step = step;
     }
 
     /// Returns the read-back of the plan, or of the step's task, that runs on this thread.
@@ -71,10 +87,10 @@ public final class ReadBack {
         return ScopedValue.where(CURRENT, this);
     }
 
-    /// Returns the binding for one attempt at a step, and forgets the step's earlier attempts.
-    public ScopedValue.Carrier binding(Object step) {
+    /// Returns this read-back for one attempt at a step, and forgets the step's earlier attempts.
+    public ReadBack attempt(Object step) {
         completedSteps.remove(step);
-        return binding().where(STEP, step);
+        return new ReadBack(this, step);
     }
 
     /// Reads the baselines, before a change; returns what to [#expect] after it. Blocks.
@@ -113,9 +129,9 @@ public final class ReadBack {
     public void expect(List<? extends Postcondition> postconditions) {
         var now = poller.timer().now();
         postconditions.forEach(postcondition -> due.add(new Due(postcondition, now)));
-        if (STEP.isBound() && !postconditions.isEmpty()) {
+        if (step != null && !postconditions.isEmpty()) {
             completedSteps
-                    .computeIfAbsent(STEP.get(), _ -> new CopyOnWriteArrayList<>())
+                    .computeIfAbsent(step, _ -> new CopyOnWriteArrayList<>())
                     .addAll(postconditions);
         }
     }

@@ -6,8 +6,9 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.backup.pause.PauseMark.Work;
-import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.state.ShutdownLimit;
+import dev.pileus.model.internal.steps.ReleasedTasks;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
@@ -30,9 +31,17 @@ public final class StopMarks {
 
     private StopMarks() {}
 
-    /// Marks an instance that stays in its project.
     public static void set(ServerApi server, Instance instance, Work work) {
         set(server, instance, work, instance.project());
+    }
+
+    public static void set(ServerApi server, Instance instance, Work work, String project) {
+        set(ReleasedTasks.context(server), instance, work, project);
+    }
+
+    /// Marks an instance that stays in its project.
+    public static void set(StepContext context, Instance instance, Work work) {
+        set(context, instance, work, instance.project());
     }
 
     /// Marks an instance that must run after the work. Only notes a failure to store the mark,
@@ -40,7 +49,7 @@ public final class StopMarks {
     ///
     /// @param project the instance's project after the work
     /// @throws FailedException if another run holds the instance
-    public static void set(ServerApi server, Instance instance, Work work, String project) {
+    public static void set(StepContext context, Instance instance, Work work, String project) {
         var key = InstanceKey.of(instance);
         var now = InstantSource.system().instant();
         if (PauseMark.of(instance)
@@ -53,10 +62,10 @@ public final class StopMarks {
                 PauseMark.own(instance, true, now, longest)
                         .forWork(work, project.equals(key.project()) ? null : project);
         try {
-            PauseMark.edit(server, key, _ -> Optional.of(mark.text()));
+            PauseMark.edit(context.server(), key, _ -> Optional.of(mark.text()));
         } catch (ClientException | FailedException failure) {
             var unmarked = Phrase.of("pause.mark.unset", key.title(), ErrorTexts.of(failure));
-            ReadBack.running().ifPresent(readBack -> readBack.note(unmarked));
+            context.readBack().note(unmarked);
         }
     }
 

@@ -12,10 +12,10 @@ import dev.pileus.model.internal.expected.ExpectedInstance;
 import dev.pileus.model.internal.exports.ProgressTask;
 import dev.pileus.model.internal.power.InstanceStop;
 import dev.pileus.model.internal.readback.Expecting;
-import dev.pileus.model.internal.readback.LostAnswers;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.state.ShutdownLimit;
 import dev.pileus.model.internal.state.ShutdownLimit.Stopping;
+import dev.pileus.model.internal.steps.OperationWatch;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
@@ -85,7 +85,7 @@ record OfflineTask(
             OperationWaiter.finish(server, accepted, TIMEOUT, share);
         } catch (ClientException | FailedException failure) {
             // A start during a move would write to the disk that the server is about to delete.
-            if (LostAnswers.mayHaveTakenEffect(failure)) {
+            if (OperationWatch.mayHaveTakenEffect(failure)) {
                 throw failed(stops ? "copies.unknown.stopped" : "copies.unknown", failure);
             }
             throw stops ? startAgain(server, failure) : failure;

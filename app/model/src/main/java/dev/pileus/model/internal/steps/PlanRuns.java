@@ -1,0 +1,30 @@
+package dev.pileus.model.internal.steps;
+
+import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.internal.readback.ReadBack;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+
+/// The entry points of [PlanRunner] that name internal types, which its released signatures must
+/// not.
+public final class PlanRuns {
+    private static final AtomicReference<Access> ACCESS = new AtomicReference<>();
+
+    private PlanRuns() {}
+
+    /// The private methods of the runner, which registers them before any runner or permit exists.
+    public interface Access {
+        ReadBack readBack(PlanRunner.Permit permit);
+    }
+
+    public static void register(Access access) {
+        if (!ACCESS.compareAndSet(null, access)) {
+            throw new IllegalStateException("The runner is already registered");
+        }
+    }
+
+    /// Returns the read-back of the run for which a permit was granted.
+    public static ReadBack readBack(PlanRunner.Permit permit) {
+        return Objects.requireNonNull(ACCESS.get()).readBack(permit);
+    }
+}
