@@ -1,11 +1,11 @@
 package dev.pileus.model.certificates;
 
-import dev.pileus.client.ServerApi;
 import dev.pileus.model.certificates.CertificateReplacement.Presented;
 import dev.pileus.model.change.StepPlan;
-import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.internal.readback.ServerChange;
+import dev.pileus.model.internal.steps.ContextTask;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Phrase;
@@ -113,18 +113,18 @@ public record CertificateChange(
                         : Phrase.of("certificate.plan.expiring"));
     }
 
-    private record Replace(CertificateChange plan) implements Task, ServerChange {
+    private record Replace(CertificateChange plan) implements ContextTask, ServerChange {
         @Override
-        public void run(ServerApi server) {
+        public void run(StepContext context) {
             var presented =
                     CertificateReplacement.replace(
-                            server,
+                            context.server(),
                             plan.client().expect(),
                             plan.before(),
                             plan.next(),
                             plan.members());
             plan.client().presented().accept(presented);
-            ReadBack.current().found(finding(presented));
+            context.readBack().found(finding(presented));
         }
 
         private static ResultFinding finding(Map<String, Presented> presented) {

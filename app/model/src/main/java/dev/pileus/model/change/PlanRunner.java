@@ -9,7 +9,9 @@ import dev.pileus.model.connections.internal.WorkEvents;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.readback.ResultFinding;
+import dev.pileus.model.internal.steps.ContextTask;
 import dev.pileus.model.internal.steps.PlanRuns;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -24,6 +26,7 @@ import java.util.Objects;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +39,7 @@ public final class PlanRunner {
     private static final Logger LOG = LoggerFactory.getLogger(PlanRunner.class);
 
     static {
-        PlanRuns.register(permit -> permit.readBack);
+        PlanRuns.register(new InternalAccess());
     }
 
     private final @Nullable ServerApi server;
@@ -232,6 +235,22 @@ public final class PlanRunner {
             throw cause != null
                     ? cause
                     : new StepPlan.FailedException(outcome.remarks().getFirst().sentences());
+        }
+    }
+
+    private static final class InternalAccess implements PlanRuns.Access {
+        @Override
+        public ReadBack readBack(Permit permit) {
+            return permit.readBack;
+        }
+
+        @Override
+        public Outcome runSteps(
+                StepPlan plan,
+                StepContext context,
+                Progress progress,
+                Function<StepPlan.Step, ContextTask> tasks) {
+            return new StepExecutor(plan, context, progress, tasks).run();
         }
     }
 

@@ -5,6 +5,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.PlanSheet.State;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
+import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.readback.ReadBack;
@@ -25,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.DoubleConsumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import org.slf4j.Logger;
@@ -37,13 +39,19 @@ final class StepExecutor {
     private final StepPlan plan;
     private final ServerApi server;
     private final Progress progress;
+    private final Function<StepPlan.Step, ? extends Task> tasks;
     private final Map<Object, State> states = new ConcurrentHashMap<>();
     private final ReadBack readBack;
     private final IdentityHashMap<StepPlan.Step, List<Postcondition>> expected =
             new IdentityHashMap<>();
     private final List<Remark> failures = new CopyOnWriteArrayList<>();
 
-    StepExecutor(StepPlan plan, StepContext context, Progress progress) {
+    StepExecutor(
+            StepPlan plan,
+            StepContext context,
+            Progress progress,
+            Function<StepPlan.Step, ? extends Task> tasks) {
+        this.tasks = tasks;
         this.plan = plan;
         this.server = context.server();
         this.readBack = context.readBack();
@@ -132,7 +140,7 @@ final class StepExecutor {
         try {
             share.accept(0);
             var attempt = readBack.attempt(step);
-            new StepContext(server, progress::isStopped, share, attempt).run(step.task());
+            new StepContext(server, progress::isStopped, share, attempt).run(tasks.apply(step));
             attempt.expect(expected.getOrDefault(step, List.of()));
             tell(step, State.DONE);
         } catch (ClientException | UncheckedIOException refusal) {

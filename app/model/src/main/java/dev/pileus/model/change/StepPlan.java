@@ -241,6 +241,6 @@ public interface StepPlan extends PlannedChange {
 
     @Override
     default Outcome run(PlanRunner.Permit permit, Progress progress) {
-        return new StepExecutor(this, StepContext.of(permit, progress), progress).run();
+        return new StepExecutor(this, StepContext.of(permit, progress), progress, Step::task).run();
     }
 }

@@ -4,10 +4,9 @@ import dev.pileus.api.StorageVolume;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.change.StepPlan.Task;
-import dev.pileus.model.text.Phrase;
+import dev.pileus.model.internal.steps.ReleasedTasks;
+import dev.pileus.model.internal.steps.VolumeSteps;
 import java.time.Duration;
-import java.util.Set;
 
 /// Copies and moves custom volumes within a step of a plan. Deletes an original or a copy only
 /// after the server has listed the other one with all snapshots.
@@ -26,18 +25,7 @@ public final class VolumeTransfer {
             String targetPool,
             StorageVolume copy,
             Duration limit) {
-        var accepted =
-                server.volumes().copy(pool, volume, targetPool, copy.name(), copy.location());
-        OperationWaiter.finish(server, accepted, limit);
-        if (Task.isStopped()) {
-            try {
-                deleteCopy(server, new Stored(pool, volume), new Stored(targetPool, copy));
-            } catch (ClientException | FailedException failure) {
-                throw new FailedException(
-                        Phrase.of("plan.copyLeft", copy.name()), ErrorTexts.of(failure));
-            }
-            throw new FailedException(Phrase.of("plan.stopped"));
-        }
+        VolumeSteps.copy(ReleasedTasks.context(server), pool, volume, targetPool, copy, limit);
     }
 
     /// Moves a volume to another member by copying it and deleting the original. If the server
@@ -48,61 +36,6 @@ public final class VolumeTransfer {
     /// @throws FailedException if the copy fails or is cancelled, or both volumes remain
     public static void move(
             ServerApi server, String pool, StorageVolume volume, String target, Duration limit) {
-        var original = new Stored(pool, volume);
-        var copy = new Stored(pool, volume.on(target));
-        copy(server, pool, volume, pool, copy.volume(), limit);
-        try {
-            verify(server, copy, original, "plan.copyIncomplete");
-        } catch (ClientException | FailedException failure) {
-            throw new FailedException(
-                    Phrase.of("plan.unverified", volume.name(), target), ErrorTexts.of(failure));
-        }
-        try {
-            server.volumes().delete(pool, volume);
-        } catch (ClientException failure) {
-            if (failure.isBadRequest() && isTakenBack(server, original, copy, failure)) {
-                throw failure;
-            }
-            throw new FailedException(
-                    Phrase.of("plan.twice", volume.name(), target), ErrorTexts.of(failure));
-        }
-    }
-
-    private static boolean isTakenBack(
-            ServerApi server, Stored original, Stored copy, ClientException refusal) {
-        try {
-            deleteCopy(server, original, copy);
-            return true;
-        } catch (ClientException | FailedException kept) {
-            refusal.addSuppressed(kept);
-            return false;
-        }
-    }
-
-    private static void deleteCopy(ServerApi server, Stored original, Stored copy) {
-        verify(server, original, copy, "plan.originalIncomplete");
-        server.volumes().delete(copy.pool(), copy.volume());
-    }
-
-    /// Checks that `kept` exists and has every snapshot of `redundant`.
-    ///
-    /// @throws FailedException with the message of `key` otherwise
-    private static void verify(ServerApi server, Stored kept, Stored redundant, String key) {
-        if (!kept.isListed(server)
-                || !kept.snapshots(server).containsAll(redundant.snapshots(server))) {
-            throw new FailedException(Phrase.of(key));
-        }
-    }
-
-    private record Stored(String pool, StorageVolume volume) {
-        boolean isListed(ServerApi server) {
-            return server.volumes().list(volume.project(), pool).stream()
-                    .filter(listed -> listed.name().equals(volume.name()))
-                    .anyMatch(listed -> listed.location().equals(volume.location()));
-        }
-
-        Set<String> snapshots(ServerApi server) {
-            return Set.copyOf(server.volumes().snapshots(pool, volume));
-        }
+        VolumeSteps.move(ReleasedTasks.context(server), pool, volume, target, limit);
     }
 }

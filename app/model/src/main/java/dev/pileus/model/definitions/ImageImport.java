@@ -7,15 +7,15 @@ import dev.pileus.api.NewImage;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.SavedConnection;
-import dev.pileus.model.internal.exports.ProgressTask;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.steps.ContextTask;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.internal.text.LoginTexts;
 import dev.pileus.model.plan.StockCommands;
@@ -193,9 +193,10 @@ public record ImageImport(
 
     private record Fetch(
             Source source, String project, String alias, AtomicReference<String> uploaded)
-            implements ProgressTask, Expecting {
+            implements ContextTask, Expecting {
         @Override
-        public void run(ServerApi server, DoubleConsumer share) {
+        public void run(StepContext context) {
+            var server = context.server();
             var arrived = Objects.requireNonNull(uploaded.get());
             if (!arrived.isEmpty() && !alias.isEmpty()) {
                 name(server, arrived);
@@ -206,22 +207,20 @@ public record ImageImport(
                     var size =
                             path.toFile().length()
                                     + rootfs.map(file -> file.toFile().length()).orElse(0L);
-                    var progress = percent(size, share);
+                    var progress = percent(size, context.share());
                     name(
-                            server,
+                            context,
                             rootfs.map(file ->
                                             server.images().upload(project, path, file, progress))
                                     .orElseGet(
                                             () -> server.images().upload(project, path, progress)));
                 }
                 case Source.Elsewhere(var cluster, var name, var connector) ->
-                        name(server, copy(server, cluster, name, connector, share));
+                        name(context, copy(server, cluster, name, connector, context.share()));
                 case Source.Published published ->
-                        OperationWaiter.finish(
-                                        server,
+                        context.finishWithProgress(
                                         server.images().create(project, request(published)),
-                                        TIMEOUT,
-                                        share)
+                                        TIMEOUT)
                                 .filter(_ -> alias.isEmpty())
                                 .ifPresent(ended -> uploaded.set(ended.text("fingerprint")));
             }
@@ -279,11 +278,11 @@ public record ImageImport(
 
         /// Waits for the upload's operation, whose result holds the fingerprint, then adds the
         /// alias.
-        private void name(ServerApi server, Accepted accepted) {
-            var ended = OperationWaiter.finish(server, accepted, TIMEOUT);
+        private void name(StepContext context, Accepted accepted) {
+            var ended = context.finish(accepted, TIMEOUT);
             ended.ifPresent(operation -> uploaded.set(operation.text("fingerprint")));
             if (ended.isPresent() && !alias.isEmpty()) {
-                name(server, ended.get().text("fingerprint"));
+                name(context.server(), ended.get().text("fingerprint"));
             }
         }
 

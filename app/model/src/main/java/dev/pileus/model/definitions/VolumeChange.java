@@ -3,14 +3,13 @@ package dev.pileus.model.definitions;
 import dev.pileus.api.InstanceUpdate;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.api.StorageVolume.NewVolume;
-import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan;
-import dev.pileus.model.change.StepPlan.Task;
-import dev.pileus.model.change.VolumeTransfer;
 import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.steps.ContextTask;
+import dev.pileus.model.internal.steps.StepContext;
+import dev.pileus.model.internal.steps.VolumeSteps;
 import dev.pileus.model.internal.stored.Stored;
 import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.internal.stored.StoredValues;
@@ -190,10 +189,10 @@ public record VolumeChange(
     }
 
     private record Change(Kind kind, String pool, StorageVolume volume, String target, String path)
-            implements Task, Expecting {
+            implements ContextTask, Expecting {
         @Override
-        public void run(ServerApi server) {
-            var volumes = server.volumes();
+        public void run(StepContext context) {
+            var volumes = context.server().volumes();
             switch (kind) {
                 case CREATE ->
                         volumes.create(
@@ -207,16 +206,13 @@ public record VolumeChange(
                                         "",
                                         volume.config(),
                                         NewVolume.Source.NONE));
-                case ATTACH -> attach(server);
-                case DETACH -> detach(server);
+                case ATTACH -> attach(context);
+                case DETACH -> detach(context);
                 case RESIZE -> volumes.resize(pool, volume, target);
                 case REVERT -> volumes.restore(pool, volume, target);
                 case FORGET ->
-                        OperationWaiter.finish(
-                                server, volumes.deleteSnapshot(pool, volume, target), TIMEOUT);
-                case SNAPSHOT ->
-                        OperationWaiter.finish(
-                                server, volumes.snapshot(pool, volume, target), TIMEOUT);
+                        context.finish(volumes.deleteSnapshot(pool, volume, target), TIMEOUT);
+                case SNAPSHOT -> context.finish(volumes.snapshot(pool, volume, target), TIMEOUT);
                 case COPY -> {
                     int slash = path.indexOf('/');
                     var copy =
@@ -226,10 +222,10 @@ public record VolumeChange(
                                             "",
                                             volume.contentType())
                                     .on(target);
-                    VolumeTransfer.copy(
-                            server, pool, volume, path.substring(0, slash), copy, TIMEOUT);
+                    VolumeSteps.copy(
+                            context, pool, volume, path.substring(0, slash), copy, TIMEOUT);
                 }
-                case MOVE -> VolumeTransfer.move(server, pool, volume, target, TIMEOUT);
+                case MOVE -> VolumeSteps.move(context, pool, volume, target, TIMEOUT);
                 case DELETE -> volumes.delete(pool, volume);
             }
         }
@@ -244,13 +240,13 @@ public record VolumeChange(
             return name;
         }
 
-        private void detach(ServerApi server) {
+        private void detach(StepContext context) {
+            var server = context.server();
             var key = instance(target);
             var present = server.instances().get(key.project(), key.name());
             var devices = new LinkedHashMap<>(present.value().devices());
             devices.values().removeIf(device -> isOf(pool, volume, device));
-            OperationWaiter.finish(
-                    server,
+            context.finish(
                     server.instances()
                             .update(
                                     key.project(),
@@ -260,7 +256,8 @@ public record VolumeChange(
                     TIMEOUT);
         }
 
-        private void attach(ServerApi server) {
+        private void attach(StepContext context) {
+            var server = context.server();
             var key = instance(target);
             var present = server.instances().get(key.project(), key.name());
             var devices = new LinkedHashMap<>(present.value().devices());
@@ -273,8 +270,7 @@ public record VolumeChange(
             }
             devices.put(free(volume.name(), present.value().expandedDevices().keySet()), device);
             InstanceUpdate update = present.value().writable().withDevices(devices);
-            OperationWaiter.finish(
-                    server,
+            context.finish(
                     server.instances().update(key.project(), key.name(), update, present.etag()),
                     TIMEOUT);
         }

@@ -7,7 +7,8 @@ import dev.pileus.client.BackupCalls.ExportProgress;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
-import dev.pileus.model.internal.exports.ProgressTask;
+import dev.pileus.model.internal.steps.ContextTask;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
@@ -24,7 +25,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.DoubleConsumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -127,7 +127,7 @@ public record ExportPlan(
         return command.flag("--compression", compression()).project(subject.project()).line();
     }
 
-    private void export(ServerApi server, DoubleConsumer share) throws IOException {
+    private void export(StepContext context) throws IOException {
         var fault = fault(file);
         if (fault.isPresent()) {
             throw unwritable(fault.get());
@@ -139,7 +139,8 @@ public record ExportPlan(
         // final name may appear meanwhile.
         var complete = file.resolveSibling(".export-" + UUID.randomUUID());
         try {
-            ArchiveTransfer.onServer(() -> download(server, complete, new Reporter(file, share)));
+            ArchiveTransfer.onServer(
+                    () -> download(context.server(), complete, new Reporter(file, context)));
             if (replaces) {
                 DurableFiles.rename(complete, file);
             } else {
@@ -167,11 +168,11 @@ public record ExportPlan(
         return new FailedException(Phrase.of("exports.file.unwritable", file.toString(), reason));
     }
 
-    private record Export(ExportPlan plan) implements ProgressTask {
+    private record Export(ExportPlan plan) implements ContextTask {
         @Override
-        public void run(ServerApi server, DoubleConsumer share) {
+        public void run(StepContext context) {
             try {
-                plan.export(server, share);
+                plan.export(context);
             } catch (FileAlreadyExistsException taken) {
                 throw new FailedException(Phrase.of("exports.file.taken", plan.file.toString()));
             } catch (IOException failure) {
@@ -183,12 +184,12 @@ public record ExportPlan(
     /// Reports the progress, and ends the export if it is cancelled or does not fit on the disk.
     private static final class Reporter implements ExportProgress {
         private final Path file;
-        private final DoubleConsumer share;
+        private final StepContext context;
         private @Nullable LongConsumer downloaded;
 
-        Reporter(Path file, DoubleConsumer share) {
+        Reporter(Path file, StepContext context) {
             this.file = file;
-            this.share = share;
+            this.context = context;
         }
 
         /// Reports the progress of the server's backup operation. If the user cancels but the
@@ -197,7 +198,7 @@ public record ExportPlan(
         @Override
         public void packing(Operation operation) {
             try {
-                share.accept(PACKED * operation.share().orElse(0));
+                context.share().accept(PACKED * operation.share().orElse(0));
             } catch (FailedException stopped) {
                 if (operation.mayCancel()) {
                     throw stopped;
@@ -209,7 +210,7 @@ public record ExportPlan(
         public void downloading(long done, long total) {
             if (downloaded == null) {
                 requireSpace(total, done);
-                downloaded = ArchiveTransfer.progress(total, PACKED, 1, share);
+                downloaded = ArchiveTransfer.progress(total, PACKED, 1, context);
             }
             downloaded.accept(done);
         }

@@ -6,17 +6,16 @@ import dev.pileus.client.Accepted;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.ErrorTexts;
-import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.definitions.VolumeChange;
 import dev.pileus.model.internal.exports.ArchiveConversion;
 import dev.pileus.model.internal.exports.ArchiveSource;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
-import dev.pileus.model.internal.exports.ProgressTask;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.steps.ContextTask;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
@@ -30,7 +29,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.DoubleConsumer;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 
@@ -164,9 +162,10 @@ public record ImportPlan(
     }
 
     private record Upload(Entity subject, Path file, String pool, String member)
-            implements ProgressTask, Expecting {
+            implements ContextTask, Expecting {
         @Override
-        public void run(ServerApi server, DoubleConsumer share) {
+        public void run(StepContext context) {
+            var server = context.server();
             boolean ofVolume = subject instanceof Entity.Volume;
             if (ofVolume) {
                 ArchiveTransfer.requireFreeName(
@@ -175,16 +174,14 @@ public record ImportPlan(
             long size = file.toFile().length();
             var archive =
                     BackupArchive.verify(
-                            file, ofVolume, ArchiveTransfer.progress(size, 0, CHECKED, share));
-            var progress = ArchiveTransfer.progress(size, CHECKED, SENT, share);
+                            file, ofVolume, ArchiveTransfer.progress(size, 0, CHECKED, context));
+            var progress = ArchiveTransfer.progress(size, CHECKED, SENT, context);
             try {
                 ArchiveTransfer.onServer(() -> {
-                    var accepted = ArchiveTransfer.send(size, progress, sent -> send(server, sent));
-                    OperationWaiter.finish(
-                            server,
-                            accepted,
-                            TIMEOUT,
-                            part -> share.accept(SENT + (1 - SENT) * part));
+                    var accepted =
+                            ArchiveTransfer.send(
+                                    context.stopped(), size, progress, sent -> send(server, sent));
+                    context.part(SENT, 1).finishWithProgress(accepted, TIMEOUT);
                 });
             } catch (ClientException | FailedException failure) {
                 var words = ErrorTexts.reason(ErrorTexts.of(failure));
@@ -228,15 +225,13 @@ public record ImportPlan(
     }
 
     /// Moves the imported instance to the chosen member, unless it was created there.
-    private record Move(InstanceKey instance, String member) implements Task, Expecting {
+    private record Move(InstanceKey instance, String member) implements ContextTask, Expecting {
         @Override
-        public void run(ServerApi server) {
-            var calls = server.instances();
+        public void run(StepContext context) {
+            var calls = context.server().instances();
             if (!calls.get(instance.project(), instance.name()).value().location().equals(member)) {
-                OperationWaiter.finish(
-                        server,
-                        calls.move(instance.project(), instance.name(), member, false),
-                        TIMEOUT);
+                context.finish(
+                        calls.move(instance.project(), instance.name(), member, false), TIMEOUT);
             }
         }
 

@@ -6,10 +6,8 @@ import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.api.NewInstance;
 import dev.pileus.api.Profile.ProfileUpdate;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.config.YamlDocument;
 import dev.pileus.model.internal.expected.ExpectedInstance;
 import dev.pileus.model.internal.images.ImageRemotes;
@@ -19,6 +17,8 @@ import dev.pileus.model.internal.instances.StartLog;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.resource.SharedConfig;
+import dev.pileus.model.internal.steps.ContextTask;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.internal.stored.StoredValues;
 import dev.pileus.model.plan.StockCommand;
@@ -203,9 +203,10 @@ public record InstanceCreation(
     }
 
     private record Create(String project, NewInstance wanted, String target)
-            implements Task, Expecting {
+            implements ContextTask, Expecting {
         @Override
-        public void run(ServerApi server) {
+        public void run(StepContext context) {
+            var server = context.server();
             if (wanted.source().protocol().equals(OciImages.PROTOCOL)) {
                 var refusal =
                         OciImages.refusal(
@@ -215,8 +216,7 @@ public record InstanceCreation(
                     throw new FailedException(refusal.get());
                 }
             }
-            OperationWaiter.finish(
-                    server, server.instances().create(project, complete(server), target), TIMEOUT);
+            context.finish(server.instances().create(project, complete(server), target), TIMEOUT);
         }
 
         /// Adds the original's own keys and devices to a copy, as the stock clients do: a server
@@ -267,13 +267,14 @@ public record InstanceCreation(
         }
     }
 
-    private record Start(InstanceKey instance) implements Task, Expecting {
+    private record Start(InstanceKey instance) implements ContextTask, Expecting {
         @Override
-        public void run(ServerApi server) {
+        public void run(StepContext context) {
+            var server = context.server();
             var start = new InstanceStateChange("start", -1, false, false);
             var accepted = server.instances().change(instance.project(), instance.name(), start);
             try {
-                OperationWaiter.finish(server, accepted, TIMEOUT);
+                context.finish(accepted, TIMEOUT);
             } catch (FailedException failure) {
                 throw StartLog.explain(failure, server, instance);
             }

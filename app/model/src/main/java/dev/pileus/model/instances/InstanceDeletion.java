@@ -3,15 +3,14 @@ package dev.pileus.model.instances;
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.client.ClientException;
-import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.Step;
-import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.internal.power.InstanceStop;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.steps.ContextTask;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
@@ -149,23 +148,23 @@ public record InstanceDeletion(List<Doomed> instances, StockCommands commands) i
                 .toList();
     }
 
-    private record Delete(Doomed instance) implements Task, Expecting {
+    private record Delete(Doomed instance) implements ContextTask, Expecting {
         private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
         @Override
-        public void run(ServerApi server) {
+        public void run(StepContext context) {
             var key = instance.key();
             try {
-                boolean wasUp = stop(server, key);
-                if (Task.isStopped()) {
+                boolean wasUp = stop(context, key);
+                if (context.isStopped()) {
                     var words = Phrase.of("plan.stopped");
                     throw wasUp
                             ? new FailedException(
                                     Phrase.of("instances.delete.leftStopped", key.title()), words)
                             : new FailedException(words);
                 }
-                OperationWaiter.finish(
-                        server, server.instances().delete(key.project(), key.name()), TIMEOUT);
+                context.finish(
+                        context.server().instances().delete(key.project(), key.name()), TIMEOUT);
             } catch (ClientException refusal) {
                 // Ignores 404: stopping an ephemeral instance deletes it.
                 if (!refusal.isNotFound()) {
@@ -178,16 +177,16 @@ public record InstanceDeletion(List<Doomed> instances, StockCommands commands) i
         /// started after the plan was made.
         ///
         /// @return whether this call stopped it
-        private boolean stop(ServerApi server, InstanceKey key) {
-            var present = server.instances().get(key.project(), key.name()).value();
+        private boolean stop(StepContext context, InstanceKey key) {
+            var present = context.server().instances().get(key.project(), key.name()).value();
             DependentVolumes.requireShown(present, instance.volumes());
             var now = Doomed.of(present);
             // Stops only if the confirmed plan included the stop. An instance that started later
             // keeps running, and the server refuses the deletion.
-            if (!now.up() || !instance.up() || now.isProtected() || Task.isStopped()) {
+            if (!now.up() || !instance.up() || now.isProtected() || context.isStopped()) {
                 return false;
             }
-            InstanceStop.force(server, key);
+            InstanceStop.force(context, key);
             return true;
         }
 

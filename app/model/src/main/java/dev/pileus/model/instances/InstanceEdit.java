@@ -3,14 +3,14 @@ package dev.pileus.model.instances;
 import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.api.InstanceSnapshot.NewSnapshot;
 import dev.pileus.api.InstanceUpdate;
-import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.internal.expected.ExpectedInstance;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.readback.Reading;
+import dev.pileus.model.internal.steps.ContextTask;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.internal.stored.Stored;
 import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.plan.StockCommands;
@@ -166,10 +166,10 @@ public record InstanceEdit(
     }
 
     private record Edit(Kind kind, InstanceKey instance, String name, List<String> volumes)
-            implements Task, Expecting {
+            implements ContextTask, Expecting {
         @Override
-        public void run(ServerApi server) {
-            var calls = server.instances();
+        public void run(StepContext context) {
+            var calls = context.server().instances();
             var project = instance.project();
             var accepted =
                     switch (kind) {
@@ -203,7 +203,7 @@ public record InstanceEdit(
                             yield calls.deleteSnapshot(project, instance.name(), name);
                         }
                     };
-            OperationWaiter.finish(server, accepted, TIMEOUT);
+            context.finish(accepted, TIMEOUT);
         }
 
         @Override

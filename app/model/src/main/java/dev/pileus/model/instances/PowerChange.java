@@ -4,10 +4,8 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.api.StatusCode;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.internal.expected.ExpectedInstance;
 import dev.pileus.model.internal.expected.ExpectedStatus;
@@ -16,6 +14,8 @@ import dev.pileus.model.internal.power.InstanceStop;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.state.ShutdownLimit;
+import dev.pileus.model.internal.steps.ContextTask;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
@@ -160,7 +160,7 @@ public record PowerChange(
     }
 
     private record Change(InstanceKey instance, Power power, boolean force)
-            implements Task, Expecting {
+            implements ContextTask, Expecting {
         private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
         @Override
@@ -176,38 +176,42 @@ public record PowerChange(
         }
 
         @Override
-        public void run(ServerApi server) {
+        public void run(StepContext context) {
             try {
                 switch (power) {
-                    case STOP -> stop(server);
-                    case RESTART -> restart(server);
-                    case START, FREEZE, UNFREEZE -> change(server, power, 0);
+                    case STOP -> stop(context);
+                    case RESTART -> restart(context);
+                    case START, FREEZE, UNFREEZE -> change(context, power, 0);
                 }
             } catch (FailedException failure) {
-                throw StartLog.explain(failure, server, instance);
+                throw StartLog.explain(failure, context.server(), instance);
             }
         }
 
-        private void stop(ServerApi server) {
+        private void stop(StepContext context) {
             if (force) {
-                InstanceStop.force(server, instance);
+                InstanceStop.force(context, instance);
             } else {
-                InstanceStop.shutDown(server, ShutdownLimit.forPowerChange(read(server)));
+                InstanceStop.shutDown(
+                        context, ShutdownLimit.forPowerChange(read(context.server())));
             }
         }
 
         /// Starts an instance that is down: an earlier restart may have stopped it without starting
         /// it again.
-        private void restart(ServerApi server) {
-            var now = read(server);
+        private void restart(StepContext context) {
+            var now = read(context.server());
             var action = now.isUp() ? Power.RESTART : Power.START;
-            change(server, action, ShutdownLimit.forPowerChange(now).seconds());
+            change(context, action, ShutdownLimit.forPowerChange(now).seconds());
         }
 
-        private void change(ServerApi server, Power action, int secondsToStop) {
+        private void change(StepContext context, Power action, int secondsToStop) {
             var change = new InstanceStateChange(action.word(), secondsToStop, force, false);
-            var accepted = server.instances().change(instance.project(), instance.name(), change);
-            OperationWaiter.finish(server, accepted, TIMEOUT.plusSeconds(secondsToStop));
+            var accepted =
+                    context.server()
+                            .instances()
+                            .change(instance.project(), instance.name(), change);
+            context.finish(accepted, TIMEOUT.plusSeconds(secondsToStop));
         }
 
         private Instance read(ServerApi server) {

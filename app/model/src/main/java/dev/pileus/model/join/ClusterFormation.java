@@ -5,15 +5,15 @@ import dev.pileus.api.Profile.ProfileUpdate;
 import dev.pileus.api.StoragePool.NewStoragePool;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
-import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.internal.readback.ServerChange;
 import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.internal.resource.SharedConfig;
+import dev.pileus.model.internal.steps.ContextTask;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.internal.stored.StoredValues;
 import dev.pileus.model.store.Entity;
@@ -128,12 +128,14 @@ public record ClusterFormation(NewCluster wanted, Consumer<String> presented) im
 
     /// Enables clustering, then reads the new certificate at once over the connection that is still
     /// open: a new connection would not trust it. The earlier steps are therefore read back first.
-    private record Form(String name, Consumer<String> presented) implements Task, ServerChange {
+    private record Form(String name, Consumer<String> presented)
+            implements ContextTask, ServerChange {
         @Override
-        public void run(ServerApi server) {
-            var readBack = ReadBack.current();
+        public void run(StepContext context) {
+            var server = context.server();
+            var readBack = context.readBack();
             readBack.confirm();
-            OperationWaiter.finish(server, server.cluster().bootstrap(name), TIMEOUT);
+            context.finish(server.cluster().bootstrap(name), TIMEOUT);
             var formed = server.server().get().environment();
             presented.accept(formed.certificate());
             readBack.found(

@@ -11,6 +11,8 @@ import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.Step;
+import dev.pileus.model.internal.steps.ReleasedTasks;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
@@ -199,7 +201,8 @@ public sealed interface CephRemovalPlan {
                 requireNoInstances(server);
             }
             try {
-                CephRemoval.of(server, services, member).run(step, progress(share));
+                CephRemoval.of(server, services, member)
+                        .run(step, progress(ReleasedTasks.context(server).withShare(share)));
             } catch (CloudException e) {
                 throw new StepPlan.FailedException(NoticeWords.of(e.notice()));
             }
@@ -217,12 +220,12 @@ public sealed interface CephRemovalPlan {
             }
         }
 
-        private static CephRemoval.Progress progress(DoubleConsumer share) {
+        private static CephRemoval.Progress progress(StepContext context) {
             return new CephRemoval.Progress() {
                 @Override
                 public void draining(int left, int total) {
                     try {
-                        share.accept(total == 0 ? 1 : 1 - (double) left / total);
+                        context.share().accept(total == 0 ? 1 : 1 - (double) left / total);
                     } catch (StepPlan.FailedException cancelled) {
                         // Ignores the cancellation here: the drain stops by itself, after marking
                         // the OSDs `in` again.
@@ -231,12 +234,12 @@ public sealed interface CephRemovalPlan {
 
                 @Override
                 public void warn(Notice notice) {
-                    DIFFERENCES.get().accept(NoticeWords.of(notice));
+                    context.readBack().note(NoticeWords.of(notice));
                 }
 
                 @Override
                 public boolean isStopped() {
-                    return StepPlan.Task.isStopped();
+                    return context.isStopped();
                 }
             };
         }

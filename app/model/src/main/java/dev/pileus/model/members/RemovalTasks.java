@@ -3,8 +3,6 @@ package dev.pileus.model.members;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.change.StepPlan.Task;
-import dev.pileus.model.change.VolumeTransfer;
 import dev.pileus.model.internal.expected.ExpectedInstance;
 import dev.pileus.model.internal.expected.ExpectedMaintenance;
 import dev.pileus.model.internal.members.ExpectedRemoval;
@@ -13,6 +11,9 @@ import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.readback.ResultReport.Verdict;
 import dev.pileus.model.internal.readback.UnknownResultException;
+import dev.pileus.model.internal.steps.ContextTask;
+import dev.pileus.model.internal.steps.StepContext;
+import dev.pileus.model.internal.steps.VolumeSteps;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.plan.VolumeMove;
@@ -25,19 +26,19 @@ import java.util.List;
 final class RemovalTasks {
     private RemovalTasks() {}
 
-    record Carry(VolumeMove move, String target) implements Task {
+    record Carry(VolumeMove move, String target) implements ContextTask {
         private static final Duration TIMEOUT = Duration.ofHours(6);
 
         @Override
-        public void run(ServerApi server) {
-            VolumeTransfer.move(server, move.pool(), move.volume(), target, TIMEOUT);
+        public void run(StepContext context) {
+            VolumeSteps.move(context, move.pool(), move.volume(), target, TIMEOUT);
         }
     }
 
-    record Evacuate(EvacuationPlan plan) implements Task {
+    record Evacuate(EvacuationPlan plan) implements ContextTask {
         @Override
-        public void run(ServerApi server) {
-            var readBack = ReadBack.current();
+        public void run(StepContext context) {
+            var readBack = context.readBack();
             var announced = MaintenancePlan.announcedIn(MaintenanceTexts.cautions(plan));
             // The member's status and the votes change again with the removal.
             var expected =
@@ -45,7 +46,7 @@ final class RemovalTasks {
                             ExpectedMaintenance.of(plan, () -> Duration.ZERO, announced).stream()
                                     .filter(ExpectedInstance.class::isInstance)
                                     .toList());
-            var attempt = MaintenanceAttempt.run(server, plan);
+            var attempt = MaintenanceAttempt.run(context.server(), plan);
             var result = attempt.result();
             boolean safe =
                     result.isDone()
@@ -62,14 +63,15 @@ final class RemovalTasks {
         }
     }
 
-    record Remove(String member, boolean force, Quorum after) implements Task, Expecting {
+    record Remove(String member, boolean force, Quorum after) implements ContextTask, Expecting {
         @Override
         public List<Postcondition> postconditions() {
             return List.of(new ExpectedRemoval(member, after));
         }
 
         @Override
-        public void run(ServerApi server) {
+        public void run(StepContext context) {
+            var server = context.server();
             try {
                 server.members().remove(member, force);
             } catch (ClientException failure) {
@@ -77,9 +79,9 @@ final class RemovalTasks {
                     throw afterRefusal(server, failure);
                 }
                 // A removed member restarts its daemon at once, which can cut off its own answer.
-                awaitAbsence(server, failure);
+                awaitAbsence(context, failure);
                 if (!force) {
-                    ReadBack.current().note(Phrase.of("members.remove.unanswered", member));
+                    context.readBack().note(Phrase.of("members.remove.unanswered", member));
                 }
             }
         }
@@ -98,8 +100,9 @@ final class RemovalTasks {
         }
 
         /// Throws unless the member has left. The plan's own read-back checks the votes afterwards.
-        private void awaitAbsence(ServerApi server, ClientException lost) {
-            var readBack = new ReadBack(server, Task::isStopped, _ -> {}, new HashMap<>());
+        private void awaitAbsence(StepContext context, ClientException lost) {
+            var readBack =
+                    new ReadBack(context.server(), context.stopped(), _ -> {}, new HashMap<>());
             readBack.expect(List.of(ExpectedRemoval.withoutVotes(member)));
             var verdict = readBack.confirm().verdict();
             if (verdict == Verdict.DIFFERS) {

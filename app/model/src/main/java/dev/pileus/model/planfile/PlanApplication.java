@@ -5,7 +5,7 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.internal.backup.pause.StopMarks;
-import dev.pileus.model.internal.readback.ReadBack;
+import dev.pileus.model.internal.steps.PlanRuns;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.planfile.PlanFile.Consequence;
 import dev.pileus.model.request.PlanningContext;
@@ -152,7 +152,8 @@ public final class PlanApplication {
         begun = true;
         var outcome = plan.run(permit, progress);
         try {
-            applied.end(file, outcome.isDone() && ReadBack.current().confirm().isAsPlanned());
+            applied.end(
+                    file, outcome.isDone() && PlanRuns.readBack(permit).confirm().isAsPlanned());
         } catch (IOException unwritable) {
             // Only logs that the run's result could not be saved: the record written at its start
             // already marks the plan file as run.

@@ -9,6 +9,8 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.internal.steps.ContextTask;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -96,18 +98,19 @@ final class RepairSteps {
     ///
     /// @param addresses new addresses of members, which the client does not know yet
     /// @param member the member on which the repair ran, if it was a single one
-    record Verify(List<String> addresses, Optional<Inspection> member) implements Task {
+    record Verify(List<String> addresses, Optional<Inspection> member) implements ContextTask {
         private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
         private static final int ATTEMPTS = 60;
 
         @Override
-        public void run(ServerApi server) {
+        public void run(StepContext context) {
+            var server = context.server();
             if (!addresses.isEmpty()) {
                 server.members().expectAt(addresses.stream().map(Endpoint::parse).toList());
             }
             if (!Retry.every(POLL_INTERVAL)
                     .times(ATTEMPTS)
-                    .poll(() -> works(server), works -> works || Task.isStopped())) {
+                    .poll(() -> works(server), works -> works || context.isStopped())) {
                 throw new FailedException(Phrase.of("repair.notYet"));
             }
         }

@@ -9,6 +9,8 @@ import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.resource.Editable;
 import dev.pileus.model.internal.resource.EditableInstance;
 import dev.pileus.model.internal.resource.ResourceKinds;
+import dev.pileus.model.internal.steps.ContextTask;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.internal.stored.StoredValues;
 import dev.pileus.model.store.Subject;
@@ -17,17 +19,18 @@ import java.util.List;
 import java.util.Set;
 
 /// Sends a [ConfigChange] to the server.
-record ConfigWrite(ConfigChange change) implements StepPlan.Task, Expecting {
+record ConfigWrite(ConfigChange change) implements ContextTask, Expecting {
 
     @Override
-    public void run(ServerApi server) {
+    public void run(StepContext context) {
+        var server = context.server();
         switch (change) {
             case ConfigChange.OfMember(var subject, var update, var etag) -> {
                 requireSameRolesAndCeph(server, subject.name(), update, etag);
                 server.members().update(subject.name(), update, etag);
             }
             case ConfigChange.OfInstance(var subject, var update, var etag) ->
-                    new EditableInstance().update(server, subject, update, etag);
+                    new EditableInstance().update(context, subject, update, etag);
             case ConfigChange.OfPool(var subject, var update, var etag) ->
                     ResourceKinds.POOL.update(server, subject, update, etag);
             case ConfigChange.OfNetwork(var subject, var update, var etag) ->

@@ -1,11 +1,11 @@
 package dev.pileus.model.schedules;
 
 import dev.pileus.api.ConfigUpdate;
-import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.steps.ContextTask;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.Entity;
@@ -106,9 +106,11 @@ public record SchedulePlan(
                         new Write(subject, changes)));
     }
 
-    private record Write(Entity subject, Map<String, String> changes) implements Task, Expecting {
+    private record Write(Entity subject, Map<String, String> changes)
+            implements ContextTask, Expecting {
         @Override
-        public void run(ServerApi server) {
+        public void run(StepContext context) {
+            var server = context.server();
             if (subject instanceof Entity.Volume(var pool, var project, var name, var member)) {
                 // Reads the volume's description to send it back, since a PATCH without it erases
                 // it.
@@ -135,8 +137,7 @@ public record SchedulePlan(
             config.putAll(changes);
             config.values().removeIf(String::isEmpty);
             var update = present.value().writable().withConfig(config);
-            OperationWaiter.finish(
-                    server,
+            context.finish(
                     server.instances()
                             .update(subject.project(), subject.name(), update, present.etag()),
                     TIMEOUT);

@@ -10,12 +10,11 @@ import dev.pileus.client.ServerClient;
 import dev.pileus.model.internal.backup.pause.PauseMark;
 import dev.pileus.model.internal.maintenance.Relocation;
 import dev.pileus.model.internal.power.InstanceStop;
-import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.readback.ResultReport;
 import dev.pileus.model.internal.state.ShutdownLimit;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.store.InstanceKey;
-import java.util.HashMap;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -148,10 +147,9 @@ class InstanceStopTest {
     }
 
     private ResultReport shutDown(int seconds, boolean forces) {
-        var readBack = new ReadBack(client, () -> false, _ -> {}, new HashMap<>());
-        readBack.binding()
-                .run(() -> InstanceStop.shutDown(client, new ShutdownLimit(WEB, seconds, forces)));
-        return readBack.confirm();
+        var context = StepContext.detached(client);
+        InstanceStop.shutDown(context, new ShutdownLimit(WEB, seconds, forces));
+        return context.readBack().confirm();
     }
 
     private static Guest web(String timeout) {

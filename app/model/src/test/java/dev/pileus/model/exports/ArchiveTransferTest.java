@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.pileus.client.Accepted;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan;
-import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
@@ -37,9 +36,8 @@ class ArchiveTransferTest {
                     return new Accepted.Done();
                 };
 
-        assertThatThrownBy(() ->
-                        ScopedValue.where(Task.STOPPED, () -> sent.getCount() == 0)
-                                .run(() -> ArchiveTransfer.send(10, _ -> {}, upload)))
+        assertThatThrownBy(
+                        () -> ArchiveTransfer.send(() -> sent.getCount() == 0, 10, _ -> {}, upload))
                 .extracting(failure -> ENGLISH.text(ErrorTexts.of(failure)))
                 .isEqualTo("You have stopped it.");
         assertThat(interrupted.await(1, TimeUnit.MINUTES)).isTrue();

@@ -9,6 +9,8 @@ import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.resource.Editable;
 import dev.pileus.model.internal.resource.FieldChange;
 import dev.pileus.model.internal.resource.SharedConfig;
+import dev.pileus.model.internal.steps.ContextTask;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.internal.stored.Stored;
 import dev.pileus.model.internal.stored.StoredValues;
 import dev.pileus.model.store.Subject;
@@ -26,13 +28,14 @@ public record SharedWrite<S extends Subject, T, U extends Record>(
         S subject,
         List<FieldChange> changes,
         Optional<Versioned<SharedConfig>> base)
-        implements StepPlan.Task, Expecting {
+        implements ContextTask, Expecting {
     public SharedWrite {
         changes = List.copyOf(changes);
     }
 
     @Override
-    public void run(ServerApi server) {
+    public void run(StepContext context) {
+        var server = context.server();
         var present = kind.get(server, subject);
         var fields = kind.fields(present.value());
         if (base.filter(planned -> !matches(planned, new Versioned<>(fields, present.etag())))
@@ -44,7 +47,7 @@ public record SharedWrite<S extends Subject, T, U extends Record>(
             throw new StepPlan.FailedException(conflict.get());
         }
         if (members().isEmpty() || clusterWide().findAny().isPresent()) {
-            kind.update(server, subject, kind.fromFields(fields.with(changes)), present.etag());
+            kind.update(context, subject, kind.fromFields(fields.with(changes)), present.etag());
         }
         members().forEach(member -> writeAt(member, server));
     }

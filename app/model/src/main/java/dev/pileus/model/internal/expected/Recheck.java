@@ -3,8 +3,8 @@ package dev.pileus.model.internal.expected;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.readback.ResultReport;
+import dev.pileus.model.internal.steps.PlanRuns;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.Optional;
@@ -47,7 +47,7 @@ public record Recheck(PlannedChange change, Outcome outcome) implements PlannedC
     @Override
     public Outcome run(PlanRunner.Permit permit, Progress progress) {
         var report = ResultReport.in(outcome.remarks()).orElseThrow();
-        ReadBack.current().expect(report.postconditions());
+        PlanRuns.readBack(permit).expect(report.postconditions());
         return new Outcome(
                 true,
                 report.completed(),

@@ -8,7 +8,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.client.Timeouts;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import java.io.FilterInputStream;
@@ -23,7 +23,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.DoubleConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
@@ -44,12 +44,12 @@ public final class ArchiveTransfer {
     ///
     /// @param from the overall progress (0 to 1) at which this transfer begins
     /// @param to the overall progress at which it ends
-    public static LongConsumer progress(long total, double from, double to, DoubleConsumer share) {
+    public static LongConsumer progress(long total, double from, double to, StepContext context) {
         var told = new AtomicLong(-1);
         return done -> {
             long percent = total > 0 ? Math.min(100, 100 * done / total) : 0;
-            if (told.getAndSet(percent) != percent || Task.isStopped()) {
-                share.accept(from + (to - from) * percent / 100);
+            if (told.getAndSet(percent) != percent || context.isStopped()) {
+                context.share().accept(from + (to - from) * percent / 100);
             }
         };
     }
@@ -81,7 +81,10 @@ public final class ArchiveTransfer {
     ///
     /// @param upload sends `size` bytes, and reports their count to its argument
     public static Accepted send(
-            long size, LongConsumer progress, Function<LongConsumer, Accepted> upload) {
+            BooleanSupplier stopped,
+            long size,
+            LongConsumer progress,
+            Function<LongConsumer, Accepted> upload) {
         var sent = new AtomicLong();
         var request = new FutureTask<>(() -> upload.apply(progress.andThen(sent::set)));
         Thread.ofVirtual().name("import").start(request);
@@ -90,7 +93,7 @@ public final class ArchiveTransfer {
                 try {
                     return request.get(CANCEL_CHECK.toMillis(), TimeUnit.MILLISECONDS);
                 } catch (TimeoutException unanswered) {
-                    if (Task.isStopped()) {
+                    if (stopped.getAsBoolean()) {
                         throw sent.get() < size
                                 ? new FailedException(Phrase.of("plan.stopped"))
                                 : new FailedException(

@@ -4,6 +4,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
 import dev.pileus.model.internal.resource.SharedKind.Impact;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
@@ -18,6 +19,11 @@ public interface Editable<S extends Subject, T, U extends Record> {
     Versioned<T> get(ServerApi server, S subject);
 
     void update(ServerApi server, S subject, U update, String etag);
+
+    /// Updates within a step; a kind whose update is an operation lets the user cancel it.
+    default void update(StepContext context, S subject, U update, String etag) {
+        update(context.server(), subject, update, etag);
+    }
 
     U writable(T resource);
 

@@ -4,8 +4,8 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceUpdate;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
-import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.internal.resource.SharedKind.Impact;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
@@ -32,9 +32,16 @@ public record EditableInstance() implements Editable<Entity.Instance, Instance, 
     @Override
     public void update(
             ServerApi server, Entity.Instance subject, InstanceUpdate update, String etag) {
-        OperationWaiter.finish(
-                server,
-                server.instances().update(subject.project(), subject.name(), update, etag),
+        update(StepContext.detached(server), subject, update, etag);
+    }
+
+    @Override
+    public void update(
+            StepContext context, Entity.Instance subject, InstanceUpdate update, String etag) {
+        context.finish(
+                context.server()
+                        .instances()
+                        .update(subject.project(), subject.name(), update, etag),
                 TIMEOUT);
     }
 

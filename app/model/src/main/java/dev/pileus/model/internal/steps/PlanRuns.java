@@ -1,9 +1,13 @@
 package dev.pileus.model.internal.steps;
 
 import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.change.PlannedChange.Progress;
+import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.internal.readback.ReadBack;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 
 /// The entry points of [PlanRunner] that name internal types, which its released signatures must
 /// not.
@@ -15,6 +19,12 @@ public final class PlanRuns {
     /// The private methods of the runner, which registers them before any runner or permit exists.
     public interface Access {
         ReadBack readBack(PlanRunner.Permit permit);
+
+        Outcome runSteps(
+                StepPlan plan,
+                StepContext context,
+                Progress progress,
+                Function<StepPlan.Step, ContextTask> tasks);
     }
 
     public static void register(Access access) {
@@ -25,6 +35,19 @@ public final class PlanRuns {
 
     /// Returns the read-back of the run for which a permit was granted.
     public static ReadBack readBack(PlanRunner.Permit permit) {
-        return Objects.requireNonNull(ACCESS.get()).readBack(permit);
+        return access().readBack(permit);
+    }
+
+    /// Runs a plan's steps with other tasks, which may share state that lasts for one run.
+    public static Outcome runSteps(
+            StepPlan plan,
+            StepContext context,
+            Progress progress,
+            Function<StepPlan.Step, ContextTask> tasks) {
+        return access().runSteps(plan, context, progress, tasks);
+    }
+
+    private static Access access() {
+        return Objects.requireNonNull(ACCESS.get());
     }
 }

@@ -51,6 +51,11 @@ public record StepContext(
         return new StepContext(server, stopped, other, readBack);
     }
 
+    /// Returns this context for work that takes the step's progress from one fraction to another.
+    public StepContext part(double from, double to) {
+        return withShare(done -> share.accept(from + (to - from) * done));
+    }
+
     /// Runs any task in this context.
     public void run(Task task) {
         ReleasedTasks.run(task, this);

@@ -5,6 +5,7 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.exports.ExportPlan;
 import dev.pileus.model.internal.backup.restore.ArchiveImport;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
-import java.util.function.DoubleConsumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 /// that.
 ///
 /// @param folder holds the file
-record ArchiveCopy(ServerApi source, ServerApi target, Path folder) {
+record ArchiveCopy(ServerApi target, Path folder) {
     private static final Logger LOG = LoggerFactory.getLogger(ArchiveCopy.class);
 
     /// The progress (0 to 1) after the export, and after the check of its file.
@@ -31,25 +31,23 @@ record ArchiveCopy(ServerApi source, ServerApi target, Path folder) {
 
     /// Returns the files that were sent; blocks.
     ExportTree run(
-            Exportable original, Function<Path, ArchiveImport> importer, DoubleConsumer share) {
+            Exportable original, Function<Path, ArchiveImport> importer, StepContext source) {
         var file =
                 folder.resolve(
                         "pileus-copy-"
                                 + UUID.randomUUID()
                                 + (original.isIso() ? ".iso" : ".tar.gz"));
         try {
-            new ExportPlan(
+            var export =
+                    new ExportPlan(
                             original.entity(),
                             file,
                             true,
                             false,
-                            new StockCommands(source.server().get().product(), ""))
-                    .steps()
-                    .getFirst()
-                    .task()
-                    .run(source, part -> share.accept(EXPORTED * part));
-            var sent = read(original, file, share);
-            importer.apply(file).run(target, part -> share.accept(CHECKED + (1 - CHECKED) * part));
+                            new StockCommands(source.server().server().get().product(), ""));
+            source.part(0, EXPORTED).run(export.steps().getFirst().task());
+            var sent = read(original, file, source);
+            importer.apply(file).run(source.withServer(target).part(CHECKED, 1));
             return sent;
         } finally {
             try {
@@ -61,12 +59,13 @@ record ArchiveCopy(ServerApi source, ServerApi target, Path folder) {
     }
 
     /// Reads the whole archive: a server with a full disk may report success for a truncated one.
-    private static ExportTree read(Exportable original, Path file, DoubleConsumer share) {
+    private static ExportTree read(Exportable original, Path file, StepContext source) {
         try (var channel = Files.newByteChannel(file)) {
             return original.read(
                     ArchiveTransfer.reporting(
                             Channels.newInputStream(channel),
-                            ArchiveTransfer.progress(channel.size(), EXPORTED, CHECKED, share)));
+                            ArchiveTransfer.progress(channel.size(), EXPORTED, CHECKED, source)),
+                    source.stopped());
         } catch (IOException truncated) {
             throw new FailedException(Phrase.of("backup.truncated"));
         }

@@ -1,7 +1,6 @@
 package dev.pileus.model.internal.transfer;
 
-import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.OperationWaiter;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.store.InstanceKey;
 import java.time.Duration;
 import java.util.Map;
@@ -46,13 +45,13 @@ final class AutostartHold {
 
     /// Holds or releases an instance; blocks.
     static void apply(
-            ServerApi server, InstanceKey key, UnaryOperator<Map<String, String>> change) {
+            StepContext context, InstanceKey key, UnaryOperator<Map<String, String>> change) {
+        var server = context.server();
         var now = server.instances().get(key.project(), key.name());
         var config = change.apply(now.value().config());
         if (!config.equals(now.value().config())) {
             var update = now.value().writable().withConfig(config);
-            OperationWaiter.finish(
-                    server,
+            context.finish(
                     server.instances().update(key.project(), key.name(), update, now.etag()),
                     TIMEOUT);
         }

@@ -4,21 +4,21 @@ import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.text.Phrase;
 import java.util.Optional;
 
 /// Compares the files of one instance or volume with those of its copy, and later with its own.
 final class ContentCheck {
     private final String title;
-    private final ServerApi source;
+    private final StepContext source;
     private final Exportable original;
     private Optional<ExportTree> sent;
 
     /// Creates the check of an original that nothing should write to any more.
     ///
     /// @param sent the files of the archive that was imported; empty to export the original
-    ContentCheck(String title, ServerApi source, Exportable original, Optional<ExportTree> sent) {
+    ContentCheck(String title, StepContext source, Exportable original, Optional<ExportTree> sent) {
         this.title = title;
         this.source = source;
         this.original = original;
@@ -29,7 +29,7 @@ final class ContentCheck {
     ///
     /// @throws FailedException if it differs or cannot be compared
     void requireEqual(ServerApi target, Exportable copy) {
-        compare(target, copy, "transfer.content.differs");
+        compare(source.withServer(target), copy, "transfer.content.differs");
     }
 
     /// Exports the original again, since no server records a write into a stopped instance or a
@@ -40,15 +40,15 @@ final class ContentCheck {
         compare(source, original, "transfer.content.written");
     }
 
-    private void compare(ServerApi server, Exportable other, String key) {
+    private void compare(StepContext context, Exportable other, String key) {
         Optional<Phrase> differences;
         try {
             var expected = sent.orElseGet(() -> original.export(source));
             sent = Optional.of(expected);
-            differences = expected.differences(other.export(server));
+            differences = expected.differences(other.export(context));
         } catch (ClientException | FailedException failure) {
             throw new FailedException(
-                    Task.isStopped()
+                    context.isStopped()
                             ? Phrase.of("plan.stopped")
                             : Phrase.of("transfer.content.unread", title, ErrorTexts.of(failure)));
         }

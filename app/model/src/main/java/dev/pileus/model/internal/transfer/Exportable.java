@@ -6,7 +6,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.client.internal.exports.DownloadReader;
 import dev.pileus.client.internal.exports.ExportSource;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.server.Capabilities;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
@@ -16,6 +16,7 @@ import java.io.InputStream;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,8 +62,9 @@ record Exportable(ExportSource source, boolean isIso, Map<String, IdMap> shifts)
     /// stores it meanwhile.
     ///
     /// @throws FailedException if it is incomplete, or the user cancels
-    ExportTree export(ServerApi server) {
-        DownloadReader<ExportTree> reader = (content, _) -> read(content);
+    ExportTree export(StepContext context) {
+        var server = context.server();
+        DownloadReader<ExportTree> reader = (content, _) -> read(content, context.stopped());
         try {
             if (!isIso && Capabilities.of(server.server().get()).streamsExports()) {
                 return server.backups().stream(source, "gzip", reader);
@@ -91,12 +93,12 @@ record Exportable(ExportSource source, boolean isIso, Map<String, IdMap> shifts)
     }
 
     /// Reads an export to its end.
-    ExportTree read(InputStream export) throws IOException {
+    ExportTree read(InputStream export, BooleanSupplier stopped) throws IOException {
         var cancellable =
                 new FilterInputStream(export) {
                     @Override
                     public int read(byte[] buffer, int offset, int length) throws IOException {
-                        if (Task.isStopped()) {
+                        if (stopped.getAsBoolean()) {
                             throw new FailedException(Phrase.of("plan.stopped"));
                         }
                         return super.read(buffer, offset, length);

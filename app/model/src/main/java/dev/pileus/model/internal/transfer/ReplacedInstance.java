@@ -2,8 +2,8 @@ package dev.pileus.model.internal.transfer;
 
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -39,20 +39,21 @@ record ReplacedInstance(String cluster, InstanceReading planned) {
         requireUntouched(server, home());
     }
 
-    void setAside(ServerApi server) {
-        rename(server, home(), aside());
+    void setAside(StepContext context) {
+        rename(context, home(), aside());
     }
 
-    void delete(ServerApi server) {
+    void delete(StepContext context) {
+        var server = context.server();
         requireUntouched(server, aside());
-        OperationWaiter.finish(
-                server, server.instances().delete(aside().project(), aside().name()), TIMEOUT);
+        context.finish(server.instances().delete(aside().project(), aside().name()), TIMEOUT);
     }
 
     /// Gives the instance its name back after a failed move, if that is free.
     ///
     /// @return where the instance is; empty if it has never left
-    Optional<Remark> putBack(ServerApi server) {
+    Optional<Remark> putBack(StepContext context) {
+        var server = context.server();
         try {
             var atHome = InstanceReading.find(server, home());
             if (atHome.filter(now -> now.isUntouchedSince(planned)).isPresent()) {
@@ -60,7 +61,7 @@ record ReplacedInstance(String cluster, InstanceReading planned) {
             }
             if (atHome.isEmpty()) {
                 requireUntouched(server, aside());
-                rename(server, aside(), home());
+                rename(context, aside(), home());
                 return Optional.of(Remark.neutral("transfer.back.restored", title(home())));
             }
             return Optional.of(Remark.caution("transfer.back.aside", title(home()), asideTitle()));
@@ -80,8 +81,9 @@ record ReplacedInstance(String cluster, InstanceReading planned) {
         return cluster + ":" + key.title();
     }
 
-    private static void rename(ServerApi server, InstanceKey from, InstanceKey to) {
-        OperationWaiter.finish(
-                server, server.instances().rename(from.project(), from.name(), to.name()), TIMEOUT);
+    private static void rename(StepContext context, InstanceKey from, InstanceKey to) {
+        context.finish(
+                context.server().instances().rename(from.project(), from.name(), to.name()),
+                TIMEOUT);
     }
 }

@@ -7,7 +7,7 @@ import dev.pileus.client.Endpoint;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.internal.migration.MigrationApi.Peer;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.internal.transfer.TransferOptions.Mode;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
@@ -41,11 +41,13 @@ final class ServerMigration {
     private final ServerApi source;
     private final ServerApi target;
     private final SendProgress progress;
+    private final BooleanSupplier stopped;
 
     ServerMigration(
-            TransferSurvey survey, ServerApi source, ServerApi target, SendProgress progress) {
+            TransferSurvey survey, StepContext context, ServerApi target, SendProgress progress) {
         this.survey = survey;
-        this.source = source;
+        this.source = context.server();
+        this.stopped = context.stopped();
         this.target = target;
         this.progress = progress;
     }
@@ -142,7 +144,7 @@ final class ServerMigration {
     }
 
     private void begin(Mode mode) {
-        if (Task.isStopped()) {
+        if (stopped.getAsBoolean()) {
             throw new FailedException(Phrase.of("plan.stopped"));
         }
         progress.begin(mode);
@@ -184,22 +186,22 @@ final class ServerMigration {
     }
 
     /// Returns true once both have succeeded, and false at the first failure or a cancellation.
-    private static boolean follow(List<MigrationEnd> ends, Runnable report) {
+    private boolean follow(List<MigrationEnd> ends, Runnable report) {
         BooleanSupplier succeeded = () -> ends.stream().allMatch(MigrationEnd::hasSucceeded);
         return POLL.until(() -> {
             report.run();
             return succeeded.getAsBoolean()
-                    || Task.isStopped()
+                    || stopped.getAsBoolean()
                     || ends.stream().anyMatch(MigrationEnd::hasFailed);
         })
                 && succeeded.getAsBoolean();
     }
 
-    private static FailedException failure(List<MigrationEnd> ends) {
+    private FailedException failure(List<MigrationEnd> ends) {
         boolean ended = CLEAN_UP.until(() -> ends.stream().allMatch(MigrationEnd::hasEnded));
         var reasons =
                 new ArrayList<>(
-                        Task.isStopped()
+                        stopped.getAsBoolean()
                                 ? List.of(Phrase.of("plan.stopped"))
                                 : ends.stream()
                                         .flatMap(end -> end.error().stream())

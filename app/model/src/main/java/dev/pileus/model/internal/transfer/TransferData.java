@@ -7,12 +7,12 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.backup.restore.ArchiveImport;
 import dev.pileus.model.internal.exports.ArchiveSource;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.DoubleConsumer;
 
 /// The files that one run sends by archive, compares and deletes: those of the root disk, and of
 /// the volumes that move with it. Methods block, and throw [FailedException] at a difference.
@@ -39,11 +39,11 @@ final class TransferData {
         this.survey = survey;
         this.source = source;
         this.target = target;
-        archives = new ArchiveCopy(source, target, survey.options().folder());
+        archives = new ArchiveCopy(target, survey.options().folder());
         planned = survey.volumes();
     }
 
-    void sendVolumes(DoubleConsumer share) {
+    void sendVolumes(StepContext context) {
         for (var one : planned) {
             // Reads it again, since it was in use until the instance stopped.
             var original = VolumeReading.read(source, one.original().entity());
@@ -53,17 +53,17 @@ final class TransferData {
             var volume = new VolumeCopy(original, one.place());
             ArchiveTransfer.requireFreeName(target, volume.place().volume());
             begun.add(volume);
-            var files = Optional.of(volume.send(archives, nextPart(share)));
+            var files = Optional.of(volume.send(archives, nextPart(context)));
             volumes.add(
                     new SentVolume(
                             volume,
                             new ContentCheck(
-                                    original.title(), source, Exportable.of(original), files),
+                                    original.title(), context, Exportable.of(original), files),
                             survey.deletedVolumes().contains(one.original())));
         }
     }
 
-    void sendArchive(InstanceReading original, DoubleConsumer share) {
+    void sendArchive(InstanceReading original, StepContext context) {
         archive =
                 Optional.of(
                         archives.run(
@@ -74,12 +74,12 @@ final class TransferData {
                                                 survey.place(),
                                                 survey.rewrite(),
                                                 original.instance()),
-                                nextPart(share)));
+                                nextPart(context)));
     }
 
-    private DoubleConsumer nextPart(DoubleConsumer share) {
-        int done = volumes.size();
-        return part -> share.accept((done + part) / (planned.size() + 1));
+    private StepContext nextPart(StepContext context) {
+        double parts = planned.size() + 1;
+        return context.part(volumes.size() / parts, (volumes.size() + 1) / parts);
     }
 
     /// Checks the keys and snapshots of the volumes' copies.
@@ -87,9 +87,9 @@ final class TransferData {
         volumes.forEach(one -> one.copy().verify(target));
     }
 
-    void compare(InstanceReading original, InstanceReading copy) {
+    void compare(InstanceReading original, InstanceReading copy, StepContext context) {
         var root =
-                new ContentCheck(survey.originalTitle(), source, Exportable.of(original), archive);
+                new ContentCheck(survey.originalTitle(), context, Exportable.of(original), archive);
         root.requireEqual(target, Exportable.of(copy));
         volumes.forEach(one -> one.files().requireEqual(target, one.copy().verify(target)));
         compared = Optional.of(root);

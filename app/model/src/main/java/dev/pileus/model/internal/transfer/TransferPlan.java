@@ -7,6 +7,9 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.definitions.VolumeChange;
+import dev.pileus.model.internal.steps.ContextTask;
+import dev.pileus.model.internal.steps.PlanRuns;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.internal.transfer.TransferRun.Stage;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
@@ -14,6 +17,7 @@ import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The plan of a transfer. The source's [PlanRunner] runs it, and the plan itself checks the marks
@@ -172,13 +176,16 @@ public record TransferPlan(
                     List.of(new Remark(Tone.DANGER, text("failed"), unopened.words())));
         }
         try (target) {
+            var context = StepContext.of(permit, progress);
             var run =
                     new TransferRun(
                             survey,
-                            permit.server(),
+                            context,
                             target.api(),
                             new SendProgress(progress, step(Stage.SEND)));
-            return run.supervise(() -> CrossClusterPlan.super.run(permit, progress));
+            Function<Step, ContextTask> stages =
+                    step -> attempt -> run.run((Stage) step.task(), attempt);
+            return run.supervise(() -> PlanRuns.runSteps(this, context, progress, stages));
         }
     }
 }

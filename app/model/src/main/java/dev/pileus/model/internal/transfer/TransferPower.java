@@ -3,19 +3,19 @@ package dev.pileus.model.internal.transfer;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.client.ClientException;
-import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.backup.pause.PauseMark.Work;
 import dev.pileus.model.internal.backup.pause.StopMarks;
 import dev.pileus.model.internal.power.InstanceStop;
 import dev.pileus.model.internal.state.ShutdownLimit;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.store.InstanceKey;
 import java.time.Duration;
 
 /// Stops and starts the two instances of a move. While neither runs, the one that should be started
 /// after a crash has the mark of the stop. Methods block.
-record TransferPower(ServerApi source, InstanceKey original, ServerApi target, InstanceKey copy) {
+record TransferPower(
+        StepContext source, InstanceKey original, StepContext target, InstanceKey copy) {
     private static final Duration START_TIMEOUT = Duration.ofHours(6);
 
     void markOriginal(Instance now) {
@@ -33,29 +33,31 @@ record TransferPower(ServerApi source, InstanceKey original, ServerApi target, I
     /// Passes the mark to the verified copy, and starts that.
     void startCopy() {
         StopMarks.set(
-                target, target.instances().get(copy.project(), copy.name()).value(), Work.TRANSFER);
-        StopMarks.remove(source, original);
+                target,
+                target.server().instances().get(copy.project(), copy.name()).value(),
+                Work.TRANSFER);
+        StopMarks.remove(source.server(), original);
         try {
             start(target, copy);
         } finally {
-            StopMarks.remove(target, copy);
+            StopMarks.remove(target.server(), copy);
         }
     }
 
     /// Ends the original's mark after an attempt to put it back into service.
     void endMark() {
-        StopMarks.end(source, original);
+        StopMarks.end(source.server(), original);
     }
 
     /// Removes the original's mark when the user has to choose which instance runs.
     void removeMark() {
-        StopMarks.remove(source, original);
+        StopMarks.remove(source.server(), original);
     }
 
     /// Returns whether the copy is known to be stopped and held; both have the same addresses.
     boolean stopCopy() {
         try {
-            var now = InstanceReading.find(target, copy);
+            var now = InstanceReading.find(target.server(), copy);
             if (now.isPresent() && !now.get().isStopped()) {
                 // A guest that is still booting ignores the request to shut down.
                 InstanceStop.force(target, copy);
@@ -67,9 +69,10 @@ record TransferPower(ServerApi source, InstanceKey original, ServerApi target, I
         }
     }
 
-    private static void start(ServerApi server, InstanceKey key) {
+    private static void start(StepContext context, InstanceKey key) {
         var start = new InstanceStateChange("start", 0, false, false);
-        OperationWaiter.finish(
-                server, server.instances().change(key.project(), key.name(), start), START_TIMEOUT);
+        context.finish(
+                context.server().instances().change(key.project(), key.name(), start),
+                START_TIMEOUT);
     }
 }

@@ -3,13 +3,12 @@ package dev.pileus.model.internal.transfer;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.ErrorTexts;
-import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
-import dev.pileus.model.internal.exports.ProgressTask;
 import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.readback.ResultReport;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.internal.transfer.TransferOptions.Mode;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
@@ -21,7 +20,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.DoubleConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -29,7 +27,7 @@ import java.util.stream.Stream;
 /// differ or the copy has taken over, and reports what both clusters hold. On the target it deletes
 /// only a [ReplacedInstance]. At no time can both instances of a move start by themselves.
 final class TransferRun {
-    private static final ScopedValue<TransferRun> CURRENT = ScopedValue.newInstance();
+
     private static final Duration TIMEOUT = Duration.ofHours(6);
 
     private final TransferSurvey survey;
@@ -38,7 +36,10 @@ final class TransferRun {
     private final SendProgress progress;
     private final InstanceKey copy;
     private final TransferData data;
-    private final TransferPower power;
+
+    /// The context of the work after the last step, which the user cannot cancel.
+    private final StepContext afterSteps;
+
     private final Set<Stage> begun = EnumSet.noneOf(Stage.class);
     private final Set<Stage> completed = EnumSet.noneOf(Stage.class);
 
@@ -59,7 +60,7 @@ final class TransferRun {
     }
 
     /// The steps in their order. They hold no state, so that equal plans are equal.
-    enum Stage implements ProgressTask {
+    enum Stage implements Task {
         SET_ASIDE,
         STOP,
         SEND,
@@ -69,19 +70,20 @@ final class TransferRun {
         DELETE;
 
         @Override
-        public void run(ServerApi server, DoubleConsumer share) {
-            CURRENT.get().run(this, share);
+        public void run(ServerApi server) {
+            throw new IllegalStateException("A stage runs only as a part of its plan");
         }
     }
 
-    TransferRun(TransferSurvey survey, ServerApi source, ServerApi target, SendProgress progress) {
+    TransferRun(
+            TransferSurvey survey, StepContext context, ServerApi target, SendProgress progress) {
         this.survey = survey;
-        this.source = source;
+        this.source = context.server();
         this.target = target;
         this.progress = progress;
         this.copy = survey.options().copy();
         this.data = new TransferData(survey, source, target);
-        this.power = new TransferPower(source, survey.key(), target, copy);
+        this.afterSteps = context.uncancellable();
         this.sent = survey.original();
     }
 
@@ -89,9 +91,9 @@ final class TransferRun {
     Outcome supervise(Supplier<Outcome> steps) {
         Outcome outcome;
         try {
-            outcome = ScopedValue.where(CURRENT, this).call(steps::get);
+            outcome = steps.get();
             if (outcome.isDone() && !survey.deletes()) {
-                var _ = readCopyBack();
+                var _ = readCopyBack(afterSteps.readBack());
             }
         } catch (RuntimeException unexpected) {
             recover();
@@ -110,7 +112,12 @@ final class TransferRun {
         return new Outcome(false, remarks, outcome.states(), Optional.empty());
     }
 
-    private void run(Stage stage, DoubleConsumer share) {
+    private TransferPower power(StepContext context) {
+        return new TransferPower(context, survey.key(), context.withServer(target), copy);
+    }
+
+    void run(Stage stage, StepContext context) {
+        var power = power(context);
         switch (stage) {
             case SET_ASIDE -> survey.replaced().orElseThrow().requireAsPlanned(target);
             case STOP -> {
@@ -125,20 +132,20 @@ final class TransferRun {
                             "transfer.unready",
                             survey.copyTitle());
             case START -> requireOriginalUntouched();
-            case DELETE -> requireReplaceable();
+            case DELETE -> requireReplaceable(context);
         }
         begun.add(stage);
         switch (stage) {
-            case SET_ASIDE -> survey.replaced().orElseThrow().setAside(target);
+            case SET_ASIDE -> survey.replaced().orElseThrow().setAside(context.withServer(target));
             case STOP -> power.stopOriginal(sent.instance());
-            case SEND -> send(share);
-            case VERIFY -> verify();
-            case DISCARD -> survey.replaced().orElseThrow().delete(target);
+            case SEND -> send(context);
+            case VERIFY -> verify(context);
+            case DISCARD -> survey.replaced().orElseThrow().delete(context.withServer(target));
             case START -> {
-                releaseCopy();
+                releaseCopy(context);
                 power.startCopy();
             }
-            case DELETE -> delete();
+            case DELETE -> delete(context);
         }
         completed.add(stage);
     }
@@ -164,33 +171,33 @@ final class TransferRun {
                 survey.copyTitle());
     }
 
-    private void send(DoubleConsumer share) {
+    private void send(StepContext context) {
         if (survey.moves()) {
-            hold();
+            hold(context);
         }
-        data.sendVolumes(share);
+        data.sendVolumes(context);
         if (survey.mode() == Mode.ARCHIVE) {
             progress.begin(Mode.ARCHIVE);
-            data.sendArchive(sent, share);
+            data.sendArchive(sent, context);
             return;
         }
-        new ServerMigration(survey, source, target, progress).run();
+        new ServerMigration(survey, context, target, progress).run();
         if (!survey.moves()) {
             var now = target.instances().get(copy.project(), copy.name());
-            OperationWaiter.finish(
-                    target,
-                    target.instances()
-                            .update(
-                                    copy.project(),
-                                    copy.name(),
-                                    new WantedCopy(survey).update(now.value()),
-                                    now.etag()),
-                    TIMEOUT);
+            context.withServer(target)
+                    .finish(
+                            target.instances()
+                                    .update(
+                                            copy.project(),
+                                            copy.name(),
+                                            new WantedCopy(survey).update(now.value()),
+                                            now.etag()),
+                            TIMEOUT);
         }
     }
 
-    private void hold() {
-        AutostartHold.apply(source, survey.key(), AutostartHold::held);
+    private void hold(StepContext context) {
+        AutostartHold.apply(context, survey.key(), AutostartHold::held);
         var held = InstanceReading.read(source, survey.key());
         require(
                 held.isStopped() && held.isHeldFormOf(sent),
@@ -199,7 +206,7 @@ final class TransferRun {
         sent = held;
     }
 
-    private void verify() {
+    private void verify(StepContext context) {
         var arrived = InstanceReading.read(target, copy);
         var differences =
                 Stream.concat(
@@ -210,29 +217,29 @@ final class TransferRun {
         require(differences.isEmpty(), "transfer.differs", String.join(", ", differences));
         data.verifyVolumes();
         if (survey.deletes()) {
-            compare(arrived);
+            compare(arrived, context);
         }
         if (survey.moves() && !survey.restarts()) {
             requireOriginalUntouched();
-            releaseCopy();
+            releaseCopy(context);
         }
     }
 
-    private void compare(InstanceReading arrived) {
+    private void compare(InstanceReading arrived, StepContext context) {
         custody = Custody.NEITHER;
         try {
-            data.compare(sent, arrived);
+            data.compare(sent, arrived, context);
             custody = Custody.ORIGINAL;
         } finally {
-            if (Task.isStopped()) {
+            if (context.isStopped()) {
                 custody = Custody.ORIGINAL;
             }
         }
     }
 
-    private void releaseCopy() {
+    private void releaseCopy(StepContext context) {
         custody = Custody.PASSING;
-        AutostartHold.apply(target, copy, AutostartHold::released);
+        AutostartHold.apply(context.withServer(target), copy, AutostartHold::released);
     }
 
     private void requireOriginalUntouched() {
@@ -242,9 +249,9 @@ final class TransferRun {
                 survey.originalTitle());
     }
 
-    private void requireReplaceable() {
+    private void requireReplaceable(StepContext context) {
         require(
-                completed.contains(Stage.VERIFY) && readCopyBack().isAsPlanned(),
+                completed.contains(Stage.VERIFY) && readCopyBack(context.readBack()).isAsPlanned(),
                 "transfer.unready",
                 survey.copyTitle());
         requireCopyReady();
@@ -256,8 +263,7 @@ final class TransferRun {
         requireOriginalUntouched();
     }
 
-    private ResultReport readCopyBack() {
-        var readBack = ReadBack.current();
+    private ResultReport readCopyBack(ReadBack readBack) {
         readBack.expect(
                 List.of(survey.expectedCopy(() -> Optional.of(target).filter(_ -> !ended))));
         return readBack.confirm();
@@ -271,13 +277,11 @@ final class TransferRun {
                 survey.copyTitle());
     }
 
-    private void delete() {
-        OperationWaiter.finish(
-                source,
-                source.instances().delete(survey.key().project(), survey.key().name()),
-                TIMEOUT);
+    private void delete(StepContext context) {
+        context.finish(
+                source.instances().delete(survey.key().project(), survey.key().name()), TIMEOUT);
         data.deleteVolumes();
-        ReadBack.current().expect(survey.expectedDeletions());
+        context.readBack().expect(survey.expectedDeletions());
     }
 
     private static void require(boolean holds, String key, String subject) {
@@ -291,7 +295,9 @@ final class TransferRun {
         if (completed.contains(Stage.DISCARD)) {
             left.add(Remark.neutral("transfer.back.deleted", survey.copyTitle()));
         } else if (begun.contains(Stage.SET_ASIDE)) {
-            survey.replaced().flatMap(replaced -> replaced.putBack(target)).ifPresent(left::add);
+            survey.replaced()
+                    .flatMap(replaced -> replaced.putBack(afterSteps.withServer(target)))
+                    .ifPresent(left::add);
         }
         return left;
     }
@@ -308,6 +314,7 @@ final class TransferRun {
                     Remark.caution(
                             "transfer.left.takenOver", survey.originalTitle(), survey.copyTitle()));
         }
+        var power = power(afterSteps);
         if (custody == Custody.PASSING && !power.stopCopy()) {
             power.removeMark();
             return List.of(
@@ -335,11 +342,11 @@ final class TransferRun {
             if (survey.moves()
                     && begun.contains(Stage.SEND)
                     && !AutostartHold.isHeld(survey.instance().config())) {
-                AutostartHold.apply(source, survey.key(), AutostartHold::released);
+                AutostartHold.apply(afterSteps, survey.key(), AutostartHold::released);
             }
             if (begun.contains(Stage.STOP)
                     && !InstanceReading.read(source, survey.key()).instance().isUp()) {
-                power.startOriginal();
+                power(afterSteps).startOriginal();
                 return Remark.neutral("transfer.left.restarted", title);
             }
             return begun.contains(Stage.STOP) && !completed.contains(Stage.STOP)

@@ -8,12 +8,12 @@ import dev.pileus.model.internal.backup.restore.TargetCheck;
 import dev.pileus.model.internal.exports.ArchiveSource;
 import dev.pileus.model.internal.planning.Footprint;
 import dev.pileus.model.internal.rights.Right;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.DoubleConsumer;
 
 /// The copy of one custom volume to another cluster, by an archive and never over another volume.
 record VolumeCopy(VolumeReading original, ImportTarget place) {
@@ -55,11 +55,11 @@ record VolumeCopy(VolumeReading original, ImportTarget place) {
     }
 
     /// Returns the files that were sent; blocks.
-    ExportTree send(ArchiveCopy archives, DoubleConsumer share) {
+    ExportTree send(ArchiveCopy archives, StepContext source) {
         return archives.run(
                 Exportable.of(original),
                 file -> ArchiveImport.ofVolume(new ArchiveSource.Local(file), place),
-                share);
+                source);
     }
 
     /// Reads the copy; blocks.

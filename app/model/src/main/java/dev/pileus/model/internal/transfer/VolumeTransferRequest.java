@@ -1,18 +1,17 @@
 package dev.pileus.model.internal.transfer;
 
-import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.definitions.VolumeChange;
 import dev.pileus.model.internal.backup.restore.ImportTarget;
-import dev.pileus.model.internal.exports.ProgressTask;
 import dev.pileus.model.internal.planning.Footprint;
 import dev.pileus.model.internal.planning.Need;
 import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Sources;
-import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.readback.ResultFinding;
+import dev.pileus.model.internal.steps.ContextTask;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.internal.transfer.TransferOptions.Mode;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
@@ -23,7 +22,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.DoubleConsumer;
 
 /// A request to copy one custom volume to another cluster.
 ///
@@ -146,7 +144,7 @@ public record VolumeTransferRequest(
 
     /// The step that sends the volume, with what was read for it.
     public record Sending(String source, VolumeCopy volume, TransferTarget target, Path folder)
-            implements ProgressTask {
+            implements ContextTask {
         String title() {
             return target.name() + ":" + volume.copyTitle();
         }
@@ -156,25 +154,25 @@ public record VolumeTransferRequest(
         }
 
         @Override
-        public void run(ServerApi server, DoubleConsumer share) {
+        public void run(StepContext context) {
             try (var connection = target.openForChange()) {
                 var there = connection.api();
                 var now =
                         new VolumeCopy(
-                                VolumeReading.read(server, volume.original().entity()),
+                                VolumeReading.read(context.server(), volume.original().entity()),
                                 volume.place());
-                var sent = now.send(new ArchiveCopy(server, there, folder), share);
+                var sent = now.send(new ArchiveCopy(there, folder), context);
                 try {
                     var copy = now.verify(there);
                     if (compares()) {
                         new ContentCheck(
                                         now.original().title(),
-                                        server,
+                                        context,
                                         Exportable.of(now.original()),
                                         Optional.of(sent))
                                 .requireEqual(there, copy);
                     }
-                    ReadBack.current()
+                    context.readBack()
                             .found(
                                     ResultFinding.holds(
                                             Phrase.of("transfer.readback.volume", title())));

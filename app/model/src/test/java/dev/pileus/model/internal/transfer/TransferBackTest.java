@@ -7,6 +7,7 @@ import dev.pileus.api.Json;
 import dev.pileus.api.StatusCode;
 import dev.pileus.model.actions.Script;
 import dev.pileus.model.change.StepPlan.Step;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.internal.transfer.TransferOptions.Kind;
 import dev.pileus.model.internal.transfer.TransferRun.Stage;
 import dev.pileus.model.plan.Guest;
@@ -82,7 +83,7 @@ class TransferBackTest {
     void keepsAnOriginalThatHasChangedWhileItWasAside() throws Exception {
         try (var server = withAside(ORIGINAL.with("user.note", "new"));
                 var client = server.client()) {
-            assertThatThrownBy(() -> replaced.delete(client))
+            assertThatThrownBy(() -> replaced.delete(StepContext.detached(client)))
                     .hasMessageContaining("transfer.touched");
             assertThat(server.requests()).allMatch(request -> request.startsWith("GET "));
         }
@@ -94,7 +95,10 @@ class TransferBackTest {
                 var client = server.client()) {
             server.refuses(HOME + "/snapshots", 404, "Instance not found");
 
-            assertThat(SampleTransfer.text(replaced.putBack(client).stream().toList()))
+            assertThat(
+                            SampleTransfer.text(
+                                    replaced.putBack(StepContext.detached(client)).stream()
+                                            .toList()))
                     .contains("has its name again");
             assertThat(server.requests().getLast()).contains("POST " + ASIDE, "\"name\":\"web\"");
         }

@@ -20,6 +20,7 @@ import dev.pileus.model.internal.backup.restore.ImportTarget;
 import dev.pileus.model.internal.exports.ArchiveSource;
 import dev.pileus.model.internal.readback.FakeTimer;
 import dev.pileus.model.internal.readback.ReadBack;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.internal.transfer.TransferOptions.Kind;
 import dev.pileus.model.internal.transfer.TransferRun.Stage;
 import dev.pileus.model.plan.Guest;
@@ -160,7 +161,7 @@ class TransferRunTest {
     @Test
     void importsNoDamagedExport(@TempDir Path folder) {
         source.forgets(EXPORT).answers(EXPORT, "{}");
-        var archives = new ArchiveCopy(sourceClient, targetClient, folder);
+        var archives = new ArchiveCopy(targetClient, folder);
         var original = Exportable.of(SampleTransfer.reading(STOPPED.instance()));
         var place = new ImportTarget("default", "web", "local", "");
         assertThat(
@@ -170,7 +171,7 @@ class TransferRunTest {
                                         file ->
                                                 ArchiveImport.ofVolume(
                                                         new ArchiveSource.Local(file), place),
-                                        _ -> {})))
+                                        StepContext.detached(sourceClient))))
                 .hasMessageContaining("backup.truncated");
         assertThat(target.requests()).isEmpty();
         assertThat(folder).isEmptyDirectory();
@@ -194,6 +195,7 @@ class TransferRunTest {
                 new FakeTimer()
                         .during(() ->
                                 new ReadBack(sourceClient, () -> false, _ -> {}, new HashMap<>()));
+        var context = new StepContext(sourceClient, () -> false, _ -> {}, readBack);
         var run =
                 new TransferRun(
                         survey(
@@ -202,7 +204,7 @@ class TransferRunTest {
                                 cluster(),
                                 SampleTransfer.source("btrfs", Map.of()),
                                 member),
-                        sourceClient,
+                        context,
                         targetClient,
                         new SendProgress(silent, ""));
         return text(
@@ -212,8 +214,7 @@ class TransferRunTest {
                                             catchRuntimeException(() -> {
                                                 for (var stage : STAGES) {
                                                     before.getOrDefault(stage, () -> {}).run();
-                                                    readBack.binding()
-                                                            .run(() -> stage.run(sourceClient));
+                                                    run.run(stage, context);
                                                 }
                                             });
                                     return PlannedChange.Outcome.failed(

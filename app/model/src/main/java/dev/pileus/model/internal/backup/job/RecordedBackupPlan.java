@@ -9,8 +9,8 @@ import dev.pileus.model.internal.backup.retention.RetentionDecision;
 import dev.pileus.model.internal.backup.run.BackupPlan;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.planning.Identifying;
-import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.readback.ResultFinding;
+import dev.pileus.model.internal.steps.PlanRuns;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -94,7 +94,7 @@ public record RecordedBackupPlan(
                             recorder.wrote(stored);
                             if (stored.isComplete()) {
                                 // The store was read again to tell that state.
-                                ReadBack.current()
+                                PlanRuns.readBack(permit)
                                         .found(
                                                 ResultFinding.holds(
                                                         Phrase.of("backup.readback", stored.id())));

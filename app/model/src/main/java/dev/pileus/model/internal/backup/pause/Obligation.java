@@ -8,9 +8,9 @@ import dev.pileus.base.internal.Retry;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.ErrorTexts;
-import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.readiness.InstanceCommand;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -80,8 +80,10 @@ record Obligation(
                     var change =
                             new InstanceStateChange(
                                     mark.stop() ? "start" : "unfreeze", -1, false, false);
-                    OperationWaiter.finish(
-                            api, api.instances().change(key.project(), key.name(), change), START);
+                    StepContext.detached(api)
+                            .finish(
+                                    api.instances().change(key.project(), key.name(), change),
+                                    START);
                     return at(Stage.RUNNING);
                 }
                 if (!isSettled(now)) {

@@ -6,9 +6,9 @@ import dev.pileus.api.StatusCode;
 import dev.pileus.base.internal.Retry;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.connections.OwnIdentity;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
@@ -188,7 +188,7 @@ public record PauseMark(
                         var accepted =
                                 api.instances()
                                         .update(key.project(), key.name(), update, read.etag());
-                        OperationWaiter.finish(api, accepted, Duration.ofMinutes(1));
+                        StepContext.detached(api).finish(accepted, Duration.ofMinutes(1));
                     }
                 };
         Retry.immediately(5)

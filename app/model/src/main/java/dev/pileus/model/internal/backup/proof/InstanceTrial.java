@@ -7,11 +7,8 @@ import dev.pileus.api.StatusCode;
 import dev.pileus.base.internal.Deadline;
 import dev.pileus.base.internal.Retry;
 import dev.pileus.client.ClientException;
-import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.ErrorTexts;
-import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.internal.backup.restore.ArchiveImport;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupVerifier;
@@ -21,6 +18,7 @@ import dev.pileus.model.internal.backup.worth.ProofResult.Verdict;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.internal.readiness.InstanceCommand;
 import dev.pileus.model.internal.readiness.ReadinessCheck;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -30,7 +28,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.DoubleConsumer;
 
 /// The test of one instance. Leaves what it has imported to [ScratchProject#clear].
 ///
@@ -67,20 +64,22 @@ record InstanceTrial(
     /// Restores, starts and checks the instance; blocks. Failures are verdicts.
     ///
     /// @throws StoreException if the store cannot be used, which says nothing about the backup
-    Ending run(ServerApi server, StoredBackup backup, Duration limit, DoubleConsumer share) {
+    Ending run(StepContext context, StoredBackup backup, Duration limit) {
+        var server = context.server();
         var reached = Verdict.NOT_RESTORED;
         try {
-            restore(server, backup, share);
+            restore(context, backup);
             reached = Verdict.NOT_RUNNING;
-            long pid = start(server, limit);
+            long pid = start(context, limit);
             if (command.isEmpty() && readiness.isEmpty()) {
                 return new Ending(Verdict.STARTED, Phrase.verbatim(""));
             }
             var key = InstanceKey.of(definition);
             var result =
                     readiness.isPresent()
-                            ? readiness.get().await(server, key, Task::isStopped)
-                            : new InstanceCommand(command, limit).run(server, key, Task::isStopped);
+                            ? readiness.get().await(server, key, context.stopped())
+                            : new InstanceCommand(command, limit)
+                                    .run(server, key, context.stopped());
             if (result.failure().isPresent()) {
                 // A shell exits with 126 or 127 if it cannot execute or find the program.
                 boolean ran = !List.of(126, 127).contains(result.status().orElse(127));
@@ -88,7 +87,7 @@ record InstanceTrial(
                         ran ? Verdict.CHECK_FAILED : Verdict.CHECK_UNFINISHED,
                         result.failure().get());
             }
-            running(server, pid);
+            running(context, pid);
             return new Ending(Verdict.PASSED, Phrase.verbatim(""));
         } catch (StoreException unusable) {
             throw unusable;
@@ -97,14 +96,16 @@ record InstanceTrial(
         }
     }
 
-    private void restore(ServerApi server, StoredBackup backup, DoubleConsumer share) {
+    private void restore(StepContext context, StoredBackup backup) {
         obstacle()
                 .ifPresent(why -> {
                     throw new FailedException(why);
                 });
         for (var archive : imports.keySet()) {
             BackupVerifier.verify(
-                            backup, archive, ArchiveTransfer.progress(archive.bytes(), 0, 0, share))
+                            backup,
+                            archive,
+                            ArchiveTransfer.progress(archive.bytes(), 0, 0, context))
                     .ifPresent(damage -> {
                         backup.mark(true);
                         throw new FailedException(damage);
@@ -112,10 +113,11 @@ record InstanceTrial(
         }
         int done = 0;
         for (var upload : imports.values()) {
-            int before = done++;
-            upload.run(server, part -> share.accept((before + part) / imports.size()));
+            double before = done++;
+            upload.run(context.part(before / imports.size(), (before + 1) / imports.size()));
         }
-        var imported = server.instances().get(definition.project(), definition.name()).value();
+        var imported =
+                context.server().instances().get(definition.project(), definition.name()).value();
         if (!Isolation.holds(definition, imported)) {
             throw new FailedException(Phrase.of("proof.notIsolated"));
         }
@@ -123,22 +125,21 @@ record InstanceTrial(
 
     /// Starts the instance, and returns its process ID once it has settled. A virtual machine runs
     /// even without a system to boot, so its agent must answer.
-    private long start(ServerApi server, Duration limit) {
+    private long start(StepContext context, Duration limit) {
+        var server = context.server();
         var start = new InstanceStateChange("start", 0, false, false);
-        OperationWaiter.finish(
-                server,
-                server.instances().change(definition.project(), definition.name(), start),
-                START);
+        context.finish(
+                server.instances().change(definition.project(), definition.name(), start), START);
         long pid = server.instances().state(definition.project(), definition.name()).pid();
         if (definition.isVirtualMachine()
-                && !POLL.within(limit).until(() -> running(server, pid).processes() > 0)) {
+                && !POLL.within(limit).until(() -> running(context, pid).processes() > 0)) {
             throw new FailedException(Phrase.of("proof.noAgent", limit));
         }
         var settled = Deadline.in(SETTLING);
         if (!POLL.until(
                 () -> {
                     boolean passed = settled.passed();
-                    running(server, pid);
+                    running(context, pid);
                     return passed;
                 })) {
             throw new FailedException(Phrase.of("plan.stopped"));
@@ -148,11 +149,11 @@ record InstanceTrial(
 
     /// Returns the state; fails if the instance has stopped or restarted, or the user has
     /// cancelled.
-    private InstanceState running(ServerApi server, long pid) {
-        if (Task.isStopped()) {
+    private InstanceState running(StepContext context, long pid) {
+        if (context.isStopped()) {
             throw new FailedException(Phrase.of("plan.stopped"));
         }
-        var state = server.instances().state(definition.project(), definition.name());
+        var state = context.server().instances().state(definition.project(), definition.name());
         if (!List.of(StatusCode.RUNNING, StatusCode.READY).contains(state.statusCode())
                 || state.pid() != pid
                 || pid < 0) {

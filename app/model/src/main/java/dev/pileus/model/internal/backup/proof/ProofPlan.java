@@ -9,6 +9,7 @@ import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupOmission;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.planning.Identifying;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -218,7 +219,7 @@ public final class ProofPlan implements PlannedChange, Identifying {
     @Override
     public Outcome run(PlanRunner.Permit permit, Progress progress) {
         var outcome =
-                new ProofRun(permit.server(), progress, backup, project, time)
+                new ProofRun(StepContext.of(permit, progress), progress, backup, project, time)
                         .run(owner, trials, request.limit(), gaps());
         ended.run();
         return outcome;

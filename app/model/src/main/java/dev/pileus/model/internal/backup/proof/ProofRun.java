@@ -7,7 +7,6 @@ import dev.pileus.model.change.PlanSheet.State;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.internal.backup.store.BackupNames;
 import dev.pileus.model.internal.backup.store.StoreException;
 import dev.pileus.model.internal.backup.store.StoredBackup;
@@ -15,8 +14,8 @@ import dev.pileus.model.internal.backup.worth.ProofResult;
 import dev.pileus.model.internal.backup.worth.ProofResult.Tested;
 import dev.pileus.model.internal.backup.worth.ProofResult.Verdict;
 import dev.pileus.model.internal.backup.worth.ProofResults;
-import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.readback.ResultFinding;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -35,6 +34,7 @@ import java.util.function.Predicate;
 
 /// Runs the trials of a plan in turn, stores each verdict, and cleans up. Used for one run.
 final class ProofRun {
+    private final StepContext context;
     private final ServerApi server;
     private final Progress progress;
     private final StoredBackup backup;
@@ -45,12 +45,13 @@ final class ProofRun {
     private final List<Verdict> verdicts = new ArrayList<>();
 
     ProofRun(
-            ServerApi server,
+            StepContext context,
             Progress progress,
             StoredBackup backup,
             ScratchProject project,
             InstantSource time) {
-        this.server = server;
+        this.context = context;
+        this.server = context.server();
         this.progress = progress;
         this.backup = backup;
         this.project = project;
@@ -86,7 +87,7 @@ final class ProofRun {
                 passed + started == trials.size()
                         && remarks.stream().noneMatch(one -> one.tone() == Tone.DANGER);
         if (done) {
-            ReadBack.current()
+            context.readBack()
                     .found(ResultFinding.holds(Phrase.of("proof.readback", trials.size())));
         }
         var counts = Phrase.of("proof.counts", passed, started, trials.size() - passed - started);
@@ -113,9 +114,7 @@ final class ProofRun {
                     };
             share.accept(0);
             tell(label, new State(Phrase.of("plan.stage.running"), Tone.OK));
-            var ending =
-                    ScopedValue.where(Task.STOPPED, progress::isStopped)
-                            .call(() -> trial.run(server, backup, limit, share));
+            var ending = trial.run(context.withShare(share), backup, limit);
             var verdict = ending.verdict();
             if (!verdict.isProven()) {
                 // A cancelled test says nothing about the backup.

@@ -7,9 +7,9 @@ import dev.pileus.base.internal.Retry;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.power.InstanceStop;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
@@ -97,9 +97,10 @@ record ScratchProject(String name, String owner) {
 
     private void delete(ServerApi server, String instance) {
         var calls = server.instances();
+        var context = StepContext.detached(server);
         if (calls.get(name, instance).value().statusCode() != StatusCode.STOPPED) {
-            InstanceStop.force(server, new InstanceKey(name, instance));
+            InstanceStop.force(context, new InstanceKey(name, instance));
         }
-        OperationWaiter.finish(server, calls.delete(name, instance), TIMEOUT);
+        context.finish(calls.delete(name, instance), TIMEOUT);
     }
 }

@@ -8,11 +8,11 @@ import dev.pileus.client.BackupCalls;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.ErrorTexts;
-import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.exports.ArchiveSource;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
-import dev.pileus.model.internal.exports.ProgressTask;
+import dev.pileus.model.internal.steps.ContextTask;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -21,14 +21,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.DoubleConsumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 
 /// Creates an instance or a custom volume from an archive, on a chosen member and never in place of
 /// another.
-public sealed interface ArchiveImport extends ProgressTask {
+public sealed interface ArchiveImport extends ContextTask {
     Duration TIMEOUT = Duration.ofHours(24);
 
     /// The progress (0 to 1) at which the upload is complete.
@@ -71,27 +70,26 @@ public sealed interface ArchiveImport extends ProgressTask {
     void requireFreeName(ServerApi server);
 
     /// Creates the instance or volume without that check; blocks.
-    void create(ServerApi server, DoubleConsumer share);
+    void create(StepContext context);
 
     @Override
-    default void run(ServerApi server, DoubleConsumer share) {
-        requireFreeName(server);
-        create(server, share);
+    default void run(StepContext context) {
+        requireFreeName(context.server());
+        create(context);
     }
 
     private static void upload(
-            ServerApi server,
-            ArchiveSource file,
-            DoubleConsumer share,
-            Function<LongConsumer, Accepted> request) {
+            StepContext context, ArchiveSource file, Function<LongConsumer, Accepted> request) {
         long size = file.size();
         ArchiveTransfer.onServer(() ->
-                OperationWaiter.finish(
-                        server,
-                        ArchiveTransfer.send(
-                                size, ArchiveTransfer.progress(size, 0, SENT, share), request),
-                        TIMEOUT,
-                        part -> share.accept(SENT + (1 - SENT) * part)));
+                context.part(SENT, 1)
+                        .finishWithProgress(
+                                ArchiveTransfer.send(
+                                        context.stopped(),
+                                        size,
+                                        ArchiveTransfer.progress(size, 0, SENT, context),
+                                        request),
+                                TIMEOUT));
     }
 
     record OfVolume(ArchiveSource file, ImportTarget target, InstantSource time)
@@ -102,8 +100,8 @@ public sealed interface ArchiveImport extends ProgressTask {
         }
 
         @Override
-        public void create(ServerApi server, DoubleConsumer share) {
-            upload(server, file, share, sent -> send(server.backups(), sent));
+        public void create(StepContext context) {
+            upload(context, file, sent -> send(context.server().backups(), sent));
         }
 
         private Accepted send(BackupCalls calls, LongConsumer sent) {
@@ -149,7 +147,8 @@ public sealed interface ArchiveImport extends ProgressTask {
         }
 
         @Override
-        public void create(ServerApi server, DoubleConsumer share) {
+        public void create(StepContext context) {
+            var server = context.server();
             var way =
                     options.planned()
                             .filter(MemberUpload.MOVE::equals)
@@ -170,11 +169,10 @@ public sealed interface ArchiveImport extends ProgressTask {
                     target,
                     receiver ->
                             upload(
-                                    server,
+                                    context,
                                     file,
-                                    share,
                                     sent -> send(receiver, place, archive.writer(file, sent))));
-            finish(server);
+            finish(context);
         }
 
         private static Accepted send(
@@ -185,14 +183,13 @@ public sealed interface ArchiveImport extends ProgressTask {
         }
 
         /// Does what follows the import. May be repeated after an interruption.
-        public void finish(ServerApi server) {
+        public void finish(StepContext context) {
             try {
-                var calls = server.instances();
+                var calls = context.server().instances();
                 var imported = calls.get(target.project(), target.name()).value();
                 boolean misplaced = !isTarget(imported.location());
                 if (misplaced) {
-                    OperationWaiter.finish(
-                            server,
+                    context.finish(
                             calls.move(target.project(), target.name(), target.member(), false),
                             TIMEOUT);
                 }
@@ -203,14 +200,14 @@ public sealed interface ArchiveImport extends ProgressTask {
                     // A move keeps the ID range, which was free only on the receiving member. Any
                     // change of this key, even of its spelling, makes the server choose anew.
                     update(
-                            server,
+                            context,
                             config -> config.put(ISOLATED, isolated.equals("1") ? "on" : "1"));
                     update(
-                            server,
+                            context,
                             config ->
                                     config.compute(ISOLATED, (key, _) -> source.config().get(key)));
                 }
-                update(server, _ -> {});
+                update(context, _ -> {});
             } catch (ClientException | FailedException failure) {
                 throw new FailedException(
                         Phrase.of("restore.import.unfinished", target.key().title()),
@@ -218,12 +215,12 @@ public sealed interface ArchiveImport extends ProgressTask {
             }
         }
 
-        private void update(ServerApi server, Consumer<Map<String, String>> change) {
+        private void update(StepContext context, Consumer<Map<String, String>> change) {
+            var server = context.server();
             var present = server.instances().get(target.project(), target.name());
             var update = finished(present.value(), change);
             if (!update.equals(present.value().writable())) {
-                OperationWaiter.finish(
-                        server,
+                context.finish(
                         server.instances()
                                 .update(target.project(), target.name(), update, present.etag()),
                         TIMEOUT);

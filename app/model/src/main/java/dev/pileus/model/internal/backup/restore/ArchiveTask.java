@@ -3,22 +3,20 @@ package dev.pileus.model.internal.backup.restore;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceState;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupVerifier;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
-import dev.pileus.model.internal.exports.ProgressTask;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.steps.ContextTask;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.DoubleConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Verifies one archive of a backup and imports it, or completes the import of an interrupted run.
@@ -33,12 +31,13 @@ record ArchiveTask(
         List<NeededProfile> profiles,
         RestoreJournal journal,
         List<Postcondition> postconditions)
-        implements ProgressTask, Expecting {
+        implements ContextTask, Expecting {
     /// The progress (0 to 1) at which the checksum is known.
     private static final double VERIFIED = 0.15;
 
     @Override
-    public void run(ServerApi server, DoubleConsumer share) {
+    public void run(StepContext context) {
+        var server = context.server();
         volumes.forEach(volume ->
                 requireRestored(
                         journal.find(volume, server),
@@ -49,19 +48,19 @@ record ArchiveTask(
                 && journal.find(object, server)
                         .filter(one -> one.archive().equals(item.sha256()))
                         .isPresent()) {
-            instance.finish(server);
+            instance.finish(context);
         } else {
             BackupVerifier.verify(
                             backup,
                             item,
-                            ArchiveTransfer.progress(item.bytes(), 0, VERIFIED, share))
+                            ArchiveTransfer.progress(item.bytes(), 0, VERIFIED, context))
                     .ifPresent(damage -> {
                         backup.mark(true);
                         throw new FailedException(damage);
                     });
             upload.requireFreeName(server);
             journal.begin(object, item.sha256(), expectedUuid());
-            upload.create(server, part -> share.accept(VERIFIED + (1 - VERIFIED) * part));
+            upload.create(context.part(VERIFIED, 1));
         }
         journal.end(object, item.sha256(), server);
     }
@@ -105,20 +104,20 @@ record ArchiveTask(
     }
 
     /// Starts an instance, provided that it is the restored one.
-    record Start(ImportTarget target, RestoreJournal journal) implements Task, Expecting {
+    record Start(ImportTarget target, RestoreJournal journal) implements ContextTask, Expecting {
         @Override
         public List<Postcondition> postconditions() {
             return List.of(target.expecting(true));
         }
 
         @Override
-        public void run(ServerApi server) {
+        public void run(StepContext context) {
+            var server = context.server();
             requireRestored(
                     journal.find(ApiObject.of(BackupItem.Kind.INSTANCE, target), server),
                     Phrase.of("restore.item.notStarted"));
             if (target.findInstance(server).filter(Instance::isUp).isEmpty()) {
-                OperationWaiter.finish(
-                        server,
+                context.finish(
                         server.instances()
                                 .change(
                                         target.project(),

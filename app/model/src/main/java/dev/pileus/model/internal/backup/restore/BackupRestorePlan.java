@@ -7,7 +7,7 @@ import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.planning.Footprint;
 import dev.pileus.model.internal.planning.Identifying;
-import dev.pileus.model.internal.readback.ReadBack;
+import dev.pileus.model.internal.steps.PlanRuns;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -182,7 +182,7 @@ public record BackupRestorePlan(
             outcome = StepPlan.super.run(permit, progress);
         }
         // The journal lets the next run start again what has not kept running.
-        if (outcome.isDone() && ReadBack.current().confirm().isAsPlanned()) {
+        if (outcome.isDone() && PlanRuns.readBack(permit).confirm().isAsPlanned()) {
             restored.forEach(journal::forget);
         }
         var told = new ArrayList<>(outcome.remarks());

@@ -6,6 +6,8 @@ import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.definitions.DefinitionPlan;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.steps.ContextTask;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Map;
@@ -41,11 +43,11 @@ sealed interface DefinitionTask extends Task, Expecting {
 
     /// Defines a pool or network on each member, and creates it.
     record CreateOnMembers(ApiObject object, DefinitionPlan plan, RestoreJournal journal)
-            implements DefinitionTask {
+            implements ContextTask, DefinitionTask {
         @Override
-        public void run(ServerApi server) {
-            claim(object, journal, server);
-            plan.steps().forEach(step -> step.task().run(server));
+        public void run(StepContext context) {
+            claim(object, journal, context.server());
+            plan.steps().forEach(step -> context.run(step.task()));
             journal.forget(object);
         }
 

@@ -3,16 +3,16 @@ package dev.pileus.model.internal.backup.restore;
 import dev.pileus.api.Image;
 import dev.pileus.api.ImageAlias;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.internal.backup.restore.RestoreDraft.Phase;
 import dev.pileus.model.internal.backup.store.BackupAttachment;
 import dev.pileus.model.internal.backup.store.SavedSettings;
 import dev.pileus.model.internal.backup.store.StoredBackup;
-import dev.pileus.model.internal.exports.ProgressTask;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.steps.ContextTask;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.internal.stored.Stored;
 import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.store.ClusterDefinitions;
@@ -25,7 +25,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.function.DoubleConsumer;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
@@ -127,17 +126,20 @@ record ImageSteps(SettingsRestore settings, ClusterDefinitions planned, RestoreD
             Image image,
             List<String> profiles,
             List<Image.Alias> aliases)
-            implements ProgressTask, Expecting {
+            implements ContextTask, Expecting {
         @Override
-        public void run(ServerApi server, DoubleConsumer share) {
+        public void run(StepContext context) {
+            var server = context.server();
             var verified = files.stream().map(one -> SavedSettings.verified(backup, one)).toList();
             LongConsumer progress =
-                    done -> share.accept(Math.min(1, (double) done / Math.max(1, image.size())));
+                    done ->
+                            context.share()
+                                    .accept(Math.min(1, (double) done / Math.max(1, image.size())));
             var images = server.images();
             var project = image.project();
             var accepted = images.uploadFiles(project, verified, progress);
             var fingerprint =
-                    OperationWaiter.finish(server, accepted, TIMEOUT)
+                    context.finish(accepted, TIMEOUT)
                             .map(done -> done.text("fingerprint"))
                             .orElse(image.fingerprint());
             var update =

@@ -6,7 +6,7 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.planning.Identifying;
 import dev.pileus.model.internal.readback.Postcondition;
-import dev.pileus.model.internal.readback.ReadBack;
+import dev.pileus.model.internal.steps.PlanRuns;
 import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -119,7 +119,7 @@ public record PrunePlan(Retention retention, List<RetentionDecision> shown, bool
                         .filter(one -> !one.isThinned())
                         .map(one -> result(one, left))
                         .map(List::of)
-                        .forEach(ReadBack.current()::expect);
+                        .forEach(PlanRuns.readBack(permit)::expect);
             }
             return new Outcome(Retention.succeeded(remarks), remarks, Map.of(), Optional.empty());
         } catch (FailedException e) {

@@ -4,7 +4,6 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSnapshot.NewSnapshot;
 import dev.pileus.api.VolumeSnapshot.NewVolumeSnapshot;
 import dev.pileus.client.ClientException;
-import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.backup.pause.Interruption;
 import dev.pileus.model.internal.backup.pause.Interruptions;
@@ -13,6 +12,7 @@ import dev.pileus.model.internal.backup.run.SnapshotRewrite.UnreadableIndex;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.Capture;
 import dev.pileus.model.internal.backup.store.Capture.Method;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.time.Duration;
@@ -124,7 +124,7 @@ final class CaptureSession implements AutoCloseable {
                                                                     volume,
                                                                     new NewVolumeSnapshot(
                                                                             name, "", expiry)));
-            OperationWaiter.finish(api, accepted, EXPIRY);
+            StepContext.detached(api).finish(accepted, EXPIRY);
         } catch (RuntimeException failure) {
             LOG.warn("Cannot take a snapshot of {}", disk.label(), failure);
             failures.put(disk.label(), failure);

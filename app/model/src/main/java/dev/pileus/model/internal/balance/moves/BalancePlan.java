@@ -1,6 +1,5 @@
 package dev.pileus.model.internal.balance.moves;
 
-import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.internal.balance.moves.BalanceRequest.Move;
@@ -11,9 +10,10 @@ import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
-import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.state.ShutdownLimit;
 import dev.pileus.model.internal.state.ShutdownLimit.Stopping;
+import dev.pileus.model.internal.steps.ContextTask;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.store.ClusterImage;
@@ -86,7 +86,7 @@ record BalancePlan(List<CheckedMove> moves, List<Remark> obstacles, List<Remark>
     /// @param awaited the earlier moves of replicas that must be ready before this one stops
     record CheckedMove(
             Move move, Step planned, boolean runs, boolean interrupts, List<Move> awaited)
-            implements Task, Expecting, Stopping {
+            implements ContextTask, Expecting, Stopping {
         @Override
         public Optional<ShutdownLimit> shutdown() {
             return Stopping.of(planned.task());
@@ -98,9 +98,10 @@ record BalancePlan(List<CheckedMove> moves, List<Remark> obstacles, List<Remark>
         }
 
         @Override
-        public void run(ServerApi server) {
+        public void run(StepContext context) {
+            var server = context.server();
             awaited.forEach(one -> new Relocation(one.instance(), one.to()).awaitReady(server));
-            if (!ReadBack.current().confirm().isAsPlanned()) {
+            if (!context.readBack().confirm().isAsPlanned()) {
                 throw new FailedException(Phrase.of("balance.obstacle.earlier"));
             }
             try {
@@ -120,10 +121,10 @@ record BalancePlan(List<CheckedMove> moves, List<Remark> obstacles, List<Remark>
                 Thread.currentThread().interrupt();
                 throw new FailedException(Phrase.of("plan.stopped"));
             }
-            if (Task.isStopped()) {
+            if (context.isStopped()) {
                 throw new FailedException(Phrase.of("plan.stopped"));
             }
-            planned.task().run(server);
+            context.run(planned.task());
         }
 
         /// Returns why the move must not run now, or would do more than the plan has said.

@@ -6,6 +6,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.internal.backup.pause.PauseMark.Work;
 import dev.pileus.model.internal.backup.pause.StopMarks;
 import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.store.InstanceKey;
 import java.util.List;
 
@@ -17,8 +18,8 @@ interface DiskOperation {
     void check(ServerApi server, Instance now);
 
     /// Marks the instance before it is stopped for this operation.
-    default void mark(ServerApi server, Instance now) {
-        StopMarks.set(server, now, Work.DISK);
+    default void mark(StepContext context, Instance now) {
+        StopMarks.set(context, now, Work.DISK);
     }
 
     Accepted begin(ServerApi server, InstanceKey instance);

@@ -3,26 +3,23 @@ package dev.pileus.model.internal.instances.copies;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.client.ClientException;
-import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.internal.backup.pause.StopMarks;
 import dev.pileus.model.internal.expected.ExpectedInstance;
-import dev.pileus.model.internal.exports.ProgressTask;
 import dev.pileus.model.internal.power.InstanceStop;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.state.ShutdownLimit;
 import dev.pileus.model.internal.state.ShutdownLimit.Stopping;
+import dev.pileus.model.internal.steps.ContextTask;
 import dev.pileus.model.internal.steps.OperationWatch;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.DoubleConsumer;
 
 /// Checks, shuts the instance down if planned, and runs an operation on its disk. These are one
 /// task, so that a retry checks again. The instance is never stopped by force.
@@ -35,7 +32,7 @@ record OfflineTask(
         Power power,
         Optional<ShutdownLimit> shutdown,
         DiskOperation operation)
-        implements ProgressTask, Expecting, Stopping {
+        implements ContextTask, Expecting, Stopping {
     private static final Duration TIMEOUT = Duration.ofHours(6);
 
     static OfflineTask of(Instance found, Power power, DiskOperation operation) {
@@ -53,10 +50,10 @@ record OfflineTask(
     }
 
     /// Starts an instance.
-    record Start(InstanceKey instance) implements Task, Expecting {
+    record Start(InstanceKey instance) implements ContextTask, Expecting {
         @Override
-        public void run(ServerApi server) {
-            start(server, instance);
+        public void run(StepContext context) {
+            start(context, instance);
         }
 
         @Override
@@ -66,7 +63,8 @@ record OfflineTask(
     }
 
     @Override
-    public void run(ServerApi server, DoubleConsumer share) {
+    public void run(StepContext context) {
+        var server = context.server();
         var now = server.instances().get(instance.project(), instance.name()).value();
         boolean stops = power != Power.IRRELEVANT && now.isUp();
         if (!now.createdAt().equals(createdAt)
@@ -75,20 +73,20 @@ record OfflineTask(
         }
         operation.check(server, now);
         if (stops) {
-            stop(server, now);
+            stop(context, now);
         }
         try {
-            if (Task.isStopped()) {
+            if (context.isStopped()) {
                 throw new FailedException(Phrase.of("plan.stopped"));
             }
             var accepted = operation.begin(server, instance);
-            OperationWaiter.finish(server, accepted, TIMEOUT, share);
+            context.finishWithProgress(accepted, TIMEOUT);
         } catch (ClientException | FailedException failure) {
             // A start during a move would write to the disk that the server is about to delete.
             if (OperationWatch.mayHaveTakenEffect(failure)) {
                 throw failed(stops ? "copies.unknown.stopped" : "copies.unknown", failure);
             }
-            throw stops ? startAgain(server, failure) : failure;
+            throw stops ? startAgain(context, failure) : failure;
         }
     }
 
@@ -97,20 +95,20 @@ record OfflineTask(
         return new FailedException(Phrase.of("copies.changed", now.name()));
     }
 
-    private void stop(ServerApi server, Instance now) {
-        operation.mark(server, now);
+    private void stop(StepContext context, Instance now) {
+        operation.mark(context, now);
         try {
-            InstanceStop.shutDown(server, ShutdownLimit.forDiskWork(now));
+            InstanceStop.shutDown(context, ShutdownLimit.forDiskWork(now));
         } catch (ClientException | FailedException failure) {
-            StopMarks.end(server, instance);
+            StopMarks.end(context.server(), instance);
             throw failed("copies.notStopped", failure);
         }
     }
 
     /// Starts the instance even if the user has cancelled, and returns the exception to throw.
-    private RuntimeException startAgain(ServerApi server, RuntimeException failure) {
+    private RuntimeException startAgain(StepContext context, RuntimeException failure) {
         try {
-            ScopedValue.where(STOPPED, () -> false).run(() -> start(server, instance));
+            start(context.uncancellable(), instance);
             return failed("copies.startedAgain", failure);
         } catch (ClientException | FailedException stopped) {
             failure.addSuppressed(stopped);
@@ -126,11 +124,11 @@ record OfflineTask(
         return failure;
     }
 
-    private static void start(ServerApi server, InstanceKey instance) {
+    private static void start(StepContext context, InstanceKey instance) {
+        var server = context.server();
         var change = new InstanceStateChange("start", 0, false, false);
         try {
-            OperationWaiter.finish(
-                    server,
+            context.finish(
                     server.instances().change(instance.project(), instance.name(), change),
                     TIMEOUT);
         } finally {

@@ -9,6 +9,7 @@ import dev.pileus.model.internal.backup.pause.StopMarks;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.state.Availability;
 import dev.pileus.model.internal.state.MeasuredUsage;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
@@ -112,8 +113,8 @@ public record PoolMove(String pool, MoveLosses losses) implements DiskOperation 
     }
 
     @Override
-    public void mark(ServerApi server, Instance now) {
-        StopMarks.set(server, now, Work.MOVE);
+    public void mark(StepContext context, Instance now) {
+        StopMarks.set(context, now, Work.MOVE);
     }
 
     @Override

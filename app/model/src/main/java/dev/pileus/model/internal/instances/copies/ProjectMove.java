@@ -8,6 +8,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.internal.backup.pause.PauseMark.Work;
 import dev.pileus.model.internal.backup.pause.StopMarks;
 import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
@@ -162,8 +163,8 @@ public record ProjectMove(String project, MoveLosses losses) implements DiskOper
     }
 
     @Override
-    public void mark(ServerApi server, Instance now) {
-        StopMarks.set(server, now, Work.MOVE, project);
+    public void mark(StepContext context, Instance now) {
+        StopMarks.set(context, now, Work.MOVE, project);
     }
 
     @Override

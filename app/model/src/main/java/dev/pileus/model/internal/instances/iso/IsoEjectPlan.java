@@ -1,13 +1,12 @@
 package dev.pileus.model.internal.instances.iso;
 
 import dev.pileus.api.Instance;
-import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.steps.ContextTask;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
@@ -97,9 +96,10 @@ public record IsoEjectPlan(
 
     /// Checks the device again, so that a stale plan never detaches a data disk.
     private record Eject(InstanceKey instance, String device, String source)
-            implements Task, Expecting {
+            implements ContextTask, Expecting {
         @Override
-        public void run(ServerApi server) {
+        public void run(StepContext context) {
+            var server = context.server();
             var present = server.instances().get(instance.project(), instance.name());
             var devices = new LinkedHashMap<>(present.value().devices());
             var removed = devices.remove(device);
@@ -109,8 +109,7 @@ public record IsoEjectPlan(
                 throw new FailedException(Phrase.of("machines.eject.changed", device, source));
             }
             var update = present.value().writable().withDevices(devices);
-            OperationWaiter.finish(
-                    server,
+            context.finish(
                     server.instances()
                             .update(instance.project(), instance.name(), update, present.etag()),
                     TIMEOUT);

@@ -3,15 +3,15 @@ package dev.pileus.model.internal.instances.iso;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.definitions.VolumeChange;
 import dev.pileus.model.exports.ImportPlan;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
-import dev.pileus.model.internal.exports.ProgressTask;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.steps.ContextTask;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.DoubleConsumer;
 import java.util.function.LongConsumer;
 
 /// Uploads an ISO file of this computer as a custom volume.
@@ -113,16 +112,19 @@ public record IsoUploadPlan(
                         new Upload(volume, file)));
     }
 
-    private record Upload(Entity.Volume volume, Path file) implements ProgressTask, Expecting {
+    private record Upload(Entity.Volume volume, Path file) implements ContextTask, Expecting {
         @Override
-        public void run(ServerApi server, DoubleConsumer share) {
+        public void run(StepContext context) {
+            var server = context.server();
             requireIso();
             ArchiveTransfer.requireFreeName(server, volume);
             long size = file.toFile().length();
-            var progress = ArchiveTransfer.progress(size, 0, SENT, share);
+            var progress = ArchiveTransfer.progress(size, 0, SENT, context);
             ArchiveTransfer.onServer(() -> {
-                var accepted = ArchiveTransfer.send(size, progress, sent -> send(server, sent));
-                OperationWaiter.finish(server, accepted, TIMEOUT);
+                var accepted =
+                        ArchiveTransfer.send(
+                                context.stopped(), size, progress, sent -> send(server, sent));
+                context.finish(accepted, TIMEOUT);
             });
         }
 

@@ -7,6 +7,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
 import dev.pileus.client.ServerClient;
 import dev.pileus.model.internal.backup.pause.PauseMark.Work;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
@@ -35,7 +36,7 @@ class StopMarksTest {
 
     @Test
     void aMarkHoldsInTheInstanceThatAMoveRecreatesUntilThatIsStarted() {
-        StopMarks.set(api, web(), Work.MOVE, "shop");
+        StopMarks.set(StepContext.detached(api), web(), Work.MOVE, "shop");
         var moved =
                 server.set("web", StatusCode.STOPPED).put("last_used_at", Instant.EPOCH.toString());
 
@@ -49,7 +50,7 @@ class StopMarksTest {
 
     @Test
     void anInstanceThatDidNotStartIsReportedWhileTheConsoleLives() {
-        StopMarks.set(api, web(), Work.MOVE);
+        StopMarks.set(StepContext.detached(api), web(), Work.MOVE);
         var soon = PauseMark.of(web()).orElseThrow().since().plusSeconds(1);
         server.set("web", StatusCode.STOPPED);
         assertThat(leftStopped(soon)).isEmpty();
@@ -66,7 +67,7 @@ class StopMarksTest {
     void aMoveNeitherTakesNorRemovesTheMarkOfARunningBackup() {
         PauseMark.own(web(), false, OVERDUE, Duration.ZERO).write(api, OVERDUE);
 
-        assertThatThrownBy(() -> StopMarks.set(api, web(), Work.MOVE))
+        assertThatThrownBy(() -> StopMarks.set(StepContext.detached(api), web(), Work.MOVE))
                 .hasMessageContaining("pause.busy");
         StopMarks.end(api, WEB);
         assertThat(server.changes()).containsExactly("mark web");
@@ -74,7 +75,7 @@ class StopMarksTest {
 
     @Test
     void aBackupDoesNotStartWhatAMoveHasStopped() {
-        StopMarks.set(api, web(), Work.TRANSFER);
+        StopMarks.set(StepContext.detached(api), web(), Work.TRANSFER);
         server.set("web", StatusCode.STOPPED);
         try (var backup =
                 new Interruptions(
