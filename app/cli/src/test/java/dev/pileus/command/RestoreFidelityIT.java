@@ -10,6 +10,7 @@ import dev.pileus.model.internal.backup.restore.ConfigRewrite;
 import dev.pileus.model.internal.backup.restore.ImportTarget;
 import dev.pileus.model.internal.backup.restore.MemberUpload;
 import dev.pileus.model.internal.backup.store.BackupFolder;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.DataWorkload;
 import dev.pileus.testkit.IncusCluster;
@@ -166,7 +167,7 @@ class RestoreFidelityIT {
             assertThatThrownBy(() -> upload.run(server))
                     .hasMessageContaining("already exists on storage");
             Files.deleteIfExists(leftover);
-            upload.finish(server);
+            upload.finish(StepContext.detached(server));
         }
 
         assertThat(site.client("list web -f csv -c L")).isEqualTo("m2");
