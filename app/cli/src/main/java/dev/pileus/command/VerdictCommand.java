@@ -1,7 +1,7 @@
 package dev.pileus.command;
 
 import dev.pileus.model.internal.status.VerdictRow;
-import dev.pileus.model.plan.SafeToReboot;
+import dev.pileus.model.plan.internal.Forecaster;
 import dev.pileus.model.services.internal.ServiceAnswer;
 import dev.pileus.model.status.RebootWords;
 import dev.pileus.model.text.Phrase;
@@ -31,11 +31,12 @@ final class VerdictCommand extends ConsoleCommand {
         try (var cluster = connect.openToRead(invocation)) {
             var image = ClusterReading.fresh(cluster, invocation);
             MemberSelection.require(member, image);
-            var verdict =
-                    SafeToReboot.verdict(
+            var assessment =
+                    Forecaster.INSTANCE.reboot(
                             cluster.hosts(invocation).inform(image, List.of(member)), member);
+            var verdict = assessment.verdict();
             invocation.println(VerdictRow.headline(verdict).sentences());
-            for (var row : VerdictRow.of(verdict)) {
+            for (var row : VerdictRow.of(assessment)) {
                 invocation.println(
                         Phrase.of(
                                 "services.cli.row",

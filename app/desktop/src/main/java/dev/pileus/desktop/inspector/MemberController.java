@@ -14,8 +14,8 @@ import dev.pileus.model.internal.status.MemberStanding;
 import dev.pileus.model.internal.status.VerdictRow;
 import dev.pileus.model.internal.status.WhatIf;
 import dev.pileus.model.plan.FailureImpact;
-import dev.pileus.model.plan.SafeToReboot;
-import dev.pileus.model.plan.internal.MemberVerdict;
+import dev.pileus.model.plan.internal.Forecaster;
+import dev.pileus.model.plan.internal.RebootAssessment;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
@@ -46,7 +46,7 @@ final class MemberController {
 
     private final Messages messages;
     private final Actions actions;
-    private final LatestTask<ClusterImage, MemberVerdict> verdicts;
+    private final LatestTask<ClusterImage, RebootAssessment> verdicts;
 
     @FXML private Region dot;
     @FXML private Label name;
@@ -85,7 +85,7 @@ final class MemberController {
                         tasks,
                         "foresee reboot",
                         lifetime,
-                        image -> SafeToReboot.verdict(image, member),
+                        image -> Forecaster.INSTANCE.reboot(image, member),
                         this::show,
                         this::cannotTell);
     }
@@ -214,12 +214,13 @@ final class MemberController {
                 .orElse(Phrase.verbatim(""));
     }
 
-    private void show(MemberVerdict verdict) {
+    private void show(RebootAssessment assessment) {
+        var verdict = assessment.verdict();
         var headline = VerdictRow.headline(verdict);
         reboot.setVisible(true);
         ToneStyle.paint(reboot, headline.tone());
         rebootAnswer.setText(messages.text(headline.headline()));
-        services.show(verdict);
+        services.show(assessment);
         var grounds = messages.text(headline.detail());
         rebootGrounds.setText(grounds);
         Widgets.show(rebootGrounds, !grounds.isBlank());

@@ -5,7 +5,7 @@ import dev.pileus.desktop.theme.Icons;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.internal.status.VerdictRow;
-import dev.pileus.model.plan.internal.MemberVerdict;
+import dev.pileus.model.plan.internal.RebootAssessment;
 import dev.pileus.model.status.RebootWords;
 import dev.pileus.model.text.Messages;
 import java.util.List;
@@ -44,8 +44,9 @@ final class VerdictPane {
         Widgets.show(place, false);
     }
 
-    void show(MemberVerdict verdict) {
-        rows.getChildren().setAll(VerdictRow.of(verdict).stream().map(this::row).toList());
+    void show(RebootAssessment assessment) {
+        var verdict = assessment.verdict();
+        rows.getChildren().setAll(VerdictRow.of(assessment).stream().map(this::row).toList());
         Widgets.show(links, !verdict.services().isEmpty());
         Widgets.show(place, true);
     }

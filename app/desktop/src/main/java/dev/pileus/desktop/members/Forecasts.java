@@ -1,6 +1,7 @@
 package dev.pileus.desktop.members;
 
 import dev.pileus.desktop.map.MapActions.DragForecast;
+import dev.pileus.model.internal.forecast.start.MaintenanceForecast;
 import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.internal.wiring.Footprints;
@@ -10,7 +11,6 @@ import dev.pileus.model.members.QuorumTexts;
 import dev.pileus.model.plan.Destination;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.InstanceForecast;
-import dev.pileus.model.plan.Plan;
 import dev.pileus.model.plan.RestorePlan;
 import dev.pileus.model.plan.UserImpact;
 import dev.pileus.model.request.MemberRequest;
@@ -44,24 +44,26 @@ public final class Forecasts {
     }
 
     /// Summarizes an evacuation and its effect on the quorum, or gives its first obstacle.
-    public DragForecast of(EvacuationPlan plan) {
+    public DragForecast evacuation(MaintenanceForecast<EvacuationPlan> forecast) {
+        var plan = forecast.plan();
         if (!plan.canRun()) {
             var why = messages.text(CautionTexts.obstacle(plan.obstacles().getFirst()));
             return new DragForecast(why, "", Tone.DANGER, Map.of());
         }
         var quorum = QuorumTexts.of(plan.member(), plan.quorum());
-        var verdict = startRisk(plan).filter(_ -> quorum.tone() != Tone.DANGER).orElse(quorum);
+        var verdict = startRisk(forecast).filter(_ -> quorum.tone() != Tone.DANGER).orElse(quorum);
         return new DragForecast(
                 sentence(plan), messages.text(verdict.headline()), verdict.tone(), plan.arrivals());
     }
 
     /// Summarizes a restore, or gives its first obstacle.
-    public DragForecast of(RestorePlan plan) {
+    public DragForecast restore(MaintenanceForecast<RestorePlan> forecast) {
+        var plan = forecast.plan();
         if (!plan.canRun()) {
             var why = messages.text(CautionTexts.obstacle(plan.obstacles().getFirst()));
             return new DragForecast(why, "", Tone.DANGER, Map.of());
         }
-        var risk = startRisk(plan);
+        var risk = startRisk(forecast);
         return new DragForecast(
                 messages.text(
                         "plan.drop.restore",
@@ -74,8 +76,8 @@ public final class Forecasts {
     }
 
     /// Returns the surest failure of a copy or a start; unread figures are left to the dialog.
-    private static Optional<Remark> startRisk(Plan plan) {
-        return StartRisk.in(plan).stream()
+    private static Optional<Remark> startRisk(MaintenanceForecast<?> forecast) {
+        return forecast.failures().stream()
                 .filter(risk -> risk.cause().likelihood() != StartRisk.Likelihood.UNREAD)
                 .findFirst()
                 .map(StartRisk::remark);

@@ -6,6 +6,7 @@ import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.map.MapActions.DragForecast;
 import dev.pileus.desktop.map.MapActions.TrayProgress;
 import dev.pileus.desktop.plan.Proposal;
+import dev.pileus.model.internal.forecast.start.MaintenanceForecast;
 import dev.pileus.model.members.InstanceTexts;
 import dev.pileus.model.operations.OperationBoard;
 import dev.pileus.model.operations.OperationWork;
@@ -14,6 +15,7 @@ import dev.pileus.model.plan.EvacuationMode;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.RestoreMode;
 import dev.pileus.model.plan.RestorePlan;
+import dev.pileus.model.plan.internal.Forecaster;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
@@ -78,8 +80,8 @@ public final class Maintenance {
                         .refusal(
                                 new MemberRequest.Evacuate(member, EvacuationMode.AUTOMATIC), image)
                         .orElseGet(() ->
-                                forecasts.of(
-                                        EvacuationPlan.of(
+                                forecasts.evacuation(
+                                        Forecaster.INSTANCE.evacuation(
                                                 image,
                                                 member,
                                                 EvacuationMode.AUTOMATIC,
@@ -114,15 +116,15 @@ public final class Maintenance {
                 .refusal(
                         new MemberRequest.Restore(member, RestoreMode.EVERYTHING, ""),
                         context.image())
-                .orElseGet(() -> forecasts().of(returning(member, RestoreMode.EVERYTHING)));
+                .orElseGet(() -> forecasts().restore(returning(member, RestoreMode.EVERYTHING)));
     }
 
     private Forecasts forecasts() {
         return new Forecasts(context.shell().messages().get());
     }
 
-    private RestorePlan returning(String member, RestoreMode mode) {
-        return RestorePlan.of(context.image(), member, mode, context.remote());
+    private MaintenanceForecast<RestorePlan> returning(String member, RestoreMode mode) {
+        return Forecaster.INSTANCE.restore(context.image(), member, mode, context.remote());
     }
 
     /// Returns the progress of running evacuations and restores, by member name.

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.desktop.SampleCluster;
 import dev.pileus.model.plan.EvacuationPlan;
+import dev.pileus.model.plan.internal.ReleasedForecasts;
 import dev.pileus.model.scriptlet.ScriptletSetup;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
@@ -35,7 +36,12 @@ class ScriptedDragTest {
                 ScriptletSetup.forPlan(
                         "def instance_placement(request, candidate_members):\n  " + body);
 
-        assertThat(forecasts.of(EvacuationPlan.under(image, "node3", scriptlet)).toString())
+        assertThat(
+                        forecasts
+                                .evacuation(
+                                        ReleasedForecasts.decode(
+                                                EvacuationPlan.under(image, "node3", scriptlet)))
+                                .toString())
                 .contains(sentence);
     }
 }

@@ -11,6 +11,7 @@ import dev.pileus.model.internal.forecast.start.ReplicaMove;
 import dev.pileus.model.internal.maintenance.Relocation;
 import dev.pileus.model.internal.steps.OperationWatch;
 import dev.pileus.model.plan.EvacuationPlan;
+import dev.pileus.model.plan.internal.ReleasedForecasts;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
@@ -28,7 +29,7 @@ record ReplicaMoves(ServerApi server, EvacuationPlan plan) {
 
     /// Returns the first failure or the user's cancellation, after which nothing more is stopped.
     Optional<Ending> run() {
-        for (var move : ReplicaMove.in(plan)) {
+        for (var move : ReleasedForecasts.decode(plan).moves()) {
             var request = "POST /1.0/instances/" + move.instance().name();
             try {
                 run(move);

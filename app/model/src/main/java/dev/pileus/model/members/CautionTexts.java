@@ -1,9 +1,9 @@
 package dev.pileus.model.members;
 
-import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.internal.text.LoginTexts;
 import dev.pileus.model.plan.Caution;
 import dev.pileus.model.plan.Destination.Obstacle;
+import dev.pileus.model.plan.internal.ReleasedForecasts;
 import dev.pileus.model.scriptlet.ScriptletTexts;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.text.Phrase;
@@ -81,8 +81,7 @@ public final class CautionTexts {
                             Phrase.of("placement.caution.unsure", InstanceTexts.names(unsure)),
                             ScriptletTexts.explained(why));
             case Caution.Uncertain(var doubts) ->
-                    StartRisk.of(caution)
-                            .map(StartRisk::remark)
+                    ReleasedForecasts.remark(doubts)
                             .or(() ->
                                     caution(
                                             Phrase.of("plan.caution.uncertain"),

@@ -5,6 +5,7 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.internal.apart.ApartBreaks;
 import dev.pileus.model.internal.forecast.start.ReplicaStops;
+import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.internal.maintenance.ReplicaReadiness;
 import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.state.ShutdownLimit;
@@ -143,8 +144,12 @@ public record InstanceMove(
             all.addAll(ApartBreaks.ofMoves(image, places));
             var restarting = moves.stream().filter(move -> move.manner() == Manner.RESTARTS);
             all.addAll(
-                    ReplicaStops.cautions(
-                            image, restarting.map(Move::instance).collect(Collectors.toSet())));
+                    ReplicaStops.risks(
+                                    image,
+                                    restarting.map(Move::instance).collect(Collectors.toSet()))
+                            .stream()
+                            .map(StartRisk::remark)
+                            .toList());
         }
         if (undone.isEmpty()) {
             all.addAll(TiedMoves.cautions(image, moves));

@@ -15,6 +15,7 @@ import dev.pileus.model.internal.readback.StatedResults;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.Plan;
 import dev.pileus.model.plan.StockCommands;
+import dev.pileus.model.plan.internal.ReleasedForecasts;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -47,7 +48,7 @@ public record MaintenancePlan(Plan plan, StockCommands commands, String domain, 
     @Override
     public PlanSheet sheet(Messages messages) {
         StatedResults.state(() -> ExpectedMaintenance.of(plan, () -> Duration.ZERO, _ -> false));
-        var sheet = new MaintenanceTexts(messages).of(plan);
+        var sheet = new MaintenanceTexts(messages).of(ReleasedForecasts.decode(plan));
         return new PlanSheet(
                 sheet.title(),
                 sheet.subtitle(),
@@ -77,7 +78,7 @@ public record MaintenancePlan(Plan plan, StockCommands commands, String domain, 
 
     @Override
     public List<Remark> cautions() {
-        return withDomain(MaintenanceTexts.cautions(plan));
+        return withDomain(MaintenanceTexts.cautions(ReleasedForecasts.decode(plan)));
     }
 
     private boolean changesDomain() {
@@ -104,7 +105,7 @@ public record MaintenancePlan(Plan plan, StockCommands commands, String domain, 
 
     @Override
     public List<Remark> obstacles() {
-        return MaintenanceTexts.obstacles(plan);
+        return MaintenanceTexts.obstacles(ReleasedForecasts.decode(plan).plan());
     }
 
     @Override

@@ -1,7 +1,9 @@
 package dev.pileus.model.members;
 
 import dev.pileus.model.change.PlanSheet;
+import dev.pileus.model.internal.forecast.start.MaintenanceForecast;
 import dev.pileus.model.internal.forecast.start.StartRisk;
+import dev.pileus.model.internal.state.ShutdownLimit;
 import dev.pileus.model.plan.Caution;
 import dev.pileus.model.plan.Destination;
 import dev.pileus.model.plan.Destination.Obstacle;
@@ -18,6 +20,7 @@ import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -34,14 +37,14 @@ final class MaintenanceTexts {
         this.messages = messages;
     }
 
-    PlanSheet of(Plan plan) {
-        return switch (plan) {
-            case EvacuationPlan evacuation -> evacuation(evacuation);
-            case RestorePlan restore -> restore(restore);
+    PlanSheet of(MaintenanceForecast<?> forecast) {
+        return switch (forecast.plan()) {
+            case EvacuationPlan evacuation -> evacuation(evacuation, forecast);
+            case RestorePlan restore -> restore(restore, forecast);
         };
     }
 
-    private PlanSheet evacuation(EvacuationPlan plan) {
+    private PlanSheet evacuation(EvacuationPlan plan, MaintenanceForecast<?> forecast) {
         var member = plan.member();
         var leaving = plan.instances().stream().filter(one -> leaves(one.destination())).count();
         var deleted =
@@ -58,7 +61,7 @@ final class MaintenanceTexts {
                 rows(plan),
                 seesInstances(plan.obstacles()) ? messages.text("plan.none", member) : "",
                 after(plan),
-                remarks(plan),
+                remarks(forecast),
                 commands(plan),
                 approval("plan.evacuate", plan));
     }
@@ -71,9 +74,9 @@ final class MaintenanceTexts {
                         one instanceof Obstacle.Restricted || one instanceof Obstacle.Unknown);
     }
 
-    private PlanSheet restore(RestorePlan plan) {
+    private PlanSheet restore(RestorePlan plan, MaintenanceForecast<?> forecast) {
         var member = plan.member();
-        var risks = StartRisk.in(plan);
+        var risks = forecast.failures();
         var rows =
                 Stream.concat(
                                 plan.returning().stream().map(this::row),
@@ -88,7 +91,7 @@ final class MaintenanceTexts {
                 rows,
                 messages.text("plan.noneBack", member),
                 after(member, plan.counts()),
-                remarks(plan),
+                remarks(forecast),
                 commands(plan),
                 approval("plan.restore", plan));
     }
@@ -237,8 +240,9 @@ final class MaintenanceTexts {
                 : messages.text("plan.afterMember", count.member(), count.after());
     }
 
-    private static List<Remark> remarks(Plan plan) {
-        return Stream.concat(obstacles(plan).stream(), cautions(plan).stream()).toList();
+    private static List<Remark> remarks(MaintenanceForecast<?> forecast) {
+        return Stream.concat(obstacles(forecast.plan()).stream(), cautions(forecast).stream())
+                .toList();
     }
 
     /// Returns the effect of an evacuation on the quorum; a restore has none.
@@ -255,10 +259,16 @@ final class MaintenanceTexts {
     }
 
     /// Returns the warnings to show before the user confirms the plan.
-    static List<Remark> cautions(Plan plan) {
-        return plan.cautions().stream()
-                .flatMap(caution -> CautionTexts.remark(plan.member(), caution).stream())
-                .toList();
+    static List<Remark> cautions(MaintenanceForecast<?> forecast) {
+        var remarks = new ArrayList<Remark>();
+        forecast.risks().forEach(risk -> remarks.add(risk.remark()));
+        for (var caution : forecast.plan().cautions()) {
+            CautionTexts.remark(forecast.plan().member(), caution).ifPresent(remarks::add);
+        }
+        forecast.moves().forEach(move -> remarks.add(move.remark()));
+        remarks.addAll(ShutdownLimit.remarks(forecast.shutdowns()));
+        forecast.sharing().forEach(risk -> remarks.add(risk.remark()));
+        return List.copyOf(remarks);
     }
 
     private static String commands(Plan plan) {

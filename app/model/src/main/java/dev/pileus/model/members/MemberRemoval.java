@@ -14,6 +14,8 @@ import dev.pileus.model.plan.RemovalForecast;
 import dev.pileus.model.plan.StockCommand;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.plan.VolumeMove;
+import dev.pileus.model.plan.internal.Forecaster;
+import dev.pileus.model.plan.internal.ReleasedForecasts;
 import dev.pileus.model.repair.AdminCommands;
 import dev.pileus.model.status.ImageTexts;
 import dev.pileus.model.store.ClusterImage;
@@ -99,8 +101,13 @@ public record MemberRemoval(
                         .distinct()
                         .toList();
         return new MemberRemoval(
-                new RemovalConditions(image, member, volumes.orElse(Map.of()))
-                        .addTo(RemovalForecast.of(image, member, commands.remote()), moves, images),
+                ReleasedForecasts.encode(
+                        new RemovalConditions(image, member, volumes.orElse(Map.of()))
+                                .addTo(
+                                        Forecaster.INSTANCE.removal(
+                                                image, member, commands.remote()),
+                                        moves,
+                                        images)),
                 moves,
                 volumes.isPresent(),
                 images,

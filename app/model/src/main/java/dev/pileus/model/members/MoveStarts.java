@@ -1,6 +1,7 @@
 package dev.pileus.model.members;
 
 import dev.pileus.model.internal.forecast.start.ArrivalMode;
+import dev.pileus.model.internal.forecast.start.Hazard;
 import dev.pileus.model.internal.forecast.start.StartForecast;
 import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.store.ClusterImage;
@@ -32,9 +33,9 @@ final class MoveStarts {
                         .map(InstanceMove.Move::instance)
                         .toList();
         return starts.risks().stream()
-                .filter(risk -> !risk.concernsUnseenDevice())
+                .filter(risk -> risk.hazard() != Hazard.HOST_DEVICE)
                 .filter(risk ->
-                        !risk.cause().textKey().equals("plan.start.volume")
+                        risk.hazard() != Hazard.MISSING_VOLUME
                                 || !rescued.containsAll(risk.instances()))
                 .map(StartRisk::remark)
                 .toList();

@@ -1,9 +1,11 @@
 package dev.pileus.model.members;
 
 import dev.pileus.model.internal.forecast.start.StartRisk;
-import dev.pileus.model.internal.members.RemovalObstacle;
 import dev.pileus.model.plan.RemovalForecast;
 import dev.pileus.model.plan.VolumeMove;
+import dev.pileus.model.plan.internal.ReleasedForecasts;
+import dev.pileus.model.plan.internal.RemovalAssessment;
+import dev.pileus.model.plan.internal.RemovalObstacle;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -17,36 +19,29 @@ import java.util.stream.Collectors;
 /// loses.
 final class RemovalRemarks {
     private final MemberRemoval plan;
+    private final RemovalAssessment assessment;
     private final RemovalForecast removal;
     private final List<VolumeMove> volumes;
 
     RemovalRemarks(MemberRemoval plan) {
         this.plan = plan;
-        removal = plan.removal();
+        assessment = ReleasedForecasts.decode(plan.removal());
+        removal = assessment.removal();
         volumes = plan.volumes();
     }
 
     List<Remark> obstacles() {
 
         var obstacles = new ArrayList<Remark>();
-        removal.obstacles()
-                .forEach(obstacle ->
-                        obstacles.add(
-                                RemovalObstacle.in(obstacle)
-                                        .map(RemovalObstacle::remark)
-                                        .orElseGet(() ->
-                                                new Remark(
-                                                        Tone.DANGER,
-                                                        CautionTexts.obstacle(obstacle)))));
+        for (var obstacle : removal.obstacles()) {
+            obstacles.add(new Remark(Tone.DANGER, CautionTexts.obstacle(obstacle)));
+        }
+        assessment.dependencies().forEach(dependency -> obstacles.add(dependency.remark()));
         obstacles.addAll(certainFailures());
         if (!removal.staying().isEmpty()) {
             obstacles.add(staying(removal.member(), removal.staying()));
         }
-        var explained =
-                removal.obstacles().stream()
-                        .flatMap(one -> RemovalObstacle.in(one).stream())
-                        .map(RemovalObstacle::subject)
-                        .toList();
+        var explained = assessment.dependencies().stream().map(RemovalObstacle::subject).toList();
         var kept =
                 volumes.stream()
                         .filter(volume ->
@@ -75,8 +70,8 @@ final class RemovalRemarks {
 
     /// Returns why the evacuation is certain to fail, which would end the removal halfway.
     private List<Remark> certainFailures() {
-        return removal.evacuation().stream()
-                .flatMap(one -> StartRisk.in(one).stream())
+        return assessment.evacuation().stream()
+                .flatMap(forecast -> forecast.failures().stream())
                 .filter(StartRisk::isCertain)
                 .map(StartRisk::remark)
                 .toList();
@@ -100,11 +95,12 @@ final class RemovalRemarks {
             cautions.add(Remark.caution("members.remove.volumes.unknown", removal.member()));
         }
         if (removal.answers()) {
-            removal.evacuation()
-                    .map(one ->
+            assessment
+                    .evacuation()
+                    .map(forecast ->
                             removal.staying().isEmpty()
-                                    ? MaintenanceTexts.cautions(one)
-                                    : StartRisk.in(one).stream().map(StartRisk::remark).toList())
+                                    ? MaintenanceTexts.cautions(forecast)
+                                    : forecast.failures().stream().map(StartRisk::remark).toList())
                     .ifPresent(cautions::addAll);
             cautions.removeAll(certainFailures());
             if (removal.isContact()) {
@@ -114,7 +110,7 @@ final class RemovalRemarks {
                                 Phrase.of("members.remove.contact", removal.member()),
                                 Phrase.of("members.remove.contact.detail")));
             }
-            onlyCopies().filter(_ -> removal.obstacles().isEmpty()).ifPresent(cautions::add);
+            onlyCopies().filter(_ -> !assessment.isBlocked()).ifPresent(cautions::add);
         } else {
             if (!removal.rescuable().isEmpty()) {
                 cautions.add(

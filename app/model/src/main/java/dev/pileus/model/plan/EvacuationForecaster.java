@@ -1,8 +1,10 @@
 package dev.pileus.model.plan;
 
 import dev.pileus.api.Instance;
+import dev.pileus.model.internal.forecast.start.MaintenanceForecast;
 import dev.pileus.model.internal.forecast.start.ReplicaMove;
 import dev.pileus.model.internal.forecast.start.ReplicaStops;
+import dev.pileus.model.internal.state.ShutdownLimit;
 import dev.pileus.model.plan.LeftoverInstances.Origins;
 import dev.pileus.model.plan.Quorum.MemberCount;
 import dev.pileus.model.scriptlet.ScriptletSession;
@@ -26,7 +28,7 @@ record EvacuationForecaster(
         ServerRules rules,
         ScriptletSetup scriptlet) {
     /// Computes what the server does by itself.
-    EvacuationPlan byServer() {
+    MaintenanceForecast<EvacuationPlan> byServer() {
         return plan(
                 scriptlet.isSet()
                         ? ScriptedEvacuations.of(this, () -> forecasts(List.of()))
@@ -36,7 +38,7 @@ record EvacuationForecaster(
 
     /// Computes the plan that also keeps replicas apart. Under a placement scriptlet it only warns,
     /// since the administrator's scriptlet chooses the targets.
-    EvacuationPlan plan() {
+    MaintenanceForecast<EvacuationPlan> plan() {
         var stock = byServer();
         if (Stream.concat(image.instancesOn(member).stream(), Origins.away(image, member).stream())
                 .noneMatch(ReplicaStops::mayHaveRule)) {
@@ -45,42 +47,37 @@ record EvacuationForecaster(
         var replicas = new ReplicaPlacement(image, member, rules);
         var moves =
                 scriptlet.isSet() ? List.<ReplicaMove>of() : replicas.moves(forecasts(List.of()));
-        var plan = moves.isEmpty() ? stock : plan(forecasts(moves), moves);
-        var cautions = new ArrayList<>(ReplicaStops.cautions(image, plan));
-        cautions.addAll(replicas.cautions(plan.instances()));
-        return new EvacuationPlan(
-                member,
-                mode,
-                plan.instances(),
-                plan.counts(),
-                plan.quorum(),
-                cautions,
-                plan.steps(),
-                plan.obstacles());
+        var forecast = moves.isEmpty() ? stock : plan(forecasts(moves), moves);
+        return new MaintenanceForecast<>(
+                forecast.plan(),
+                ReplicaStops.risks(image, forecast),
+                moves,
+                forecast.shutdowns(),
+                replicas.sharing(forecast.plan().instances()));
     }
 
-    private EvacuationPlan plan(List<InstanceForecast> simulated, List<ReplicaMove> moves) {
+    private MaintenanceForecast<EvacuationPlan> plan(
+            List<InstanceForecast> simulated, List<ReplicaMove> moves) {
         var starts = new EvacuationStarts(image, member, rules);
         var forecasts = starts.correct(simulated);
         var quorum = QuorumReader.forecast(image, member, rules.guardsVoters());
-        var cautions = new ArrayList<>(starts.cautions());
-        cautions.addAll(EvacuationCautions.of(this, forecasts, quorum));
-        moves.forEach(move -> cautions.add(move.note().caution()));
-        var restarting =
+        var shutdowns =
                 moves.stream()
                         .flatMap(move -> image.instance(move.instance()).stream())
                         .filter(this::restarts)
+                        .map(ShutdownLimit::beforeForce)
                         .toList();
-        ReplicaMove.shutdownNotes(restarting).forEach(note -> cautions.add(note.caution()));
-        return new EvacuationPlan(
-                member,
-                mode,
-                forecasts,
-                counts(forecasts),
-                quorum,
-                cautions,
-                steps(forecasts, moves),
-                new Obstacles(image, member, rules).toEvacuation(mode));
+        var plan =
+                new EvacuationPlan(
+                        member,
+                        mode,
+                        forecasts,
+                        counts(forecasts),
+                        quorum,
+                        EvacuationCautions.of(this, forecasts, quorum),
+                        steps(forecasts, moves),
+                        new Obstacles(image, member, rules).toEvacuation(mode));
+        return new MaintenanceForecast<>(plan, starts.risks(), moves, shutdowns, List.of());
     }
 
     private List<InstanceForecast> forecasts(List<ReplicaMove> first) {

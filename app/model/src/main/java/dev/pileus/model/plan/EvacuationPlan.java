@@ -3,6 +3,8 @@ package dev.pileus.model.plan;
 import dev.pileus.model.plan.Destination.Obstacle;
 import dev.pileus.model.plan.Quorum.MemberCount;
 import dev.pileus.model.plan.Quorum.QuorumForecast;
+import dev.pileus.model.plan.internal.Forecaster;
+import dev.pileus.model.plan.internal.ReleasedForecasts;
 import dev.pileus.model.scriptlet.ScriptletSetup;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
@@ -45,19 +47,18 @@ public record EvacuationPlan(
     /// @param remote name of this cluster in the stock client, empty when it has none
     public static EvacuationPlan of(
             ClusterImage image, String member, EvacuationMode mode, String remote) {
-        var rules = ServerRules.of(image.server());
-        return new EvacuationForecaster(
-                        image, member, mode, remote, rules, ScriptletSetup.saved(image))
-                .plan();
+        return ReleasedForecasts.encode(
+                Forecaster.INSTANCE.evacuation(image, member, mode, remote));
     }
 
     /// Computes the plan for the automatic mode as if the cluster had another scriptlet.
     public static EvacuationPlan under(
             ClusterImage image, String member, ScriptletSetup scriptlet) {
         var rules = ServerRules.of(image.server());
-        return new EvacuationForecaster(
-                        image, member, EvacuationMode.AUTOMATIC, "", rules, scriptlet)
-                .byServer();
+        return ReleasedForecasts.encode(
+                new EvacuationForecaster(
+                                image, member, EvacuationMode.AUTOMATIC, "", rules, scriptlet)
+                        .byServer());
     }
 
     /// Returns how many instances each member receives, e.g. for badges while dragging. Omits

@@ -45,8 +45,8 @@ final class EvacuationStarts {
         return corrected;
     }
 
-    List<Caution> cautions() {
-        return starts.risks().stream().map(StartRisk::caution).toList();
+    List<StartRisk> risks() {
+        return starts.risks();
     }
 
     private InstanceForecast correct(InstanceForecast planned, Instance instance) {

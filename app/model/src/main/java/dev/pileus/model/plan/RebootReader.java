@@ -1,7 +1,8 @@
 package dev.pileus.model.plan;
 
 import dev.pileus.api.Instance;
-import dev.pileus.model.internal.forecast.start.ReplicaMove;
+import dev.pileus.model.internal.forecast.start.Hazard;
+import dev.pileus.model.internal.forecast.start.MaintenanceForecast;
 import dev.pileus.model.internal.forecast.start.ReplicaStops;
 import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.internal.state.OwnWork;
@@ -9,8 +10,10 @@ import dev.pileus.model.plan.Quorum.QuorumForecast;
 import dev.pileus.model.plan.Quorum.QuorumForecast.Leadership;
 import dev.pileus.model.plan.SafeToReboot.Answer;
 import dev.pileus.model.plan.SafeToReboot.Ground;
+import dev.pileus.model.plan.internal.Forecaster;
 import dev.pileus.model.plan.internal.MemberVerdict;
 import dev.pileus.model.plan.internal.MemberVerdict.Aspect;
+import dev.pileus.model.plan.internal.RebootAssessment;
 import dev.pileus.model.plan.internal.ServiceDoubts;
 import dev.pileus.model.services.internal.HostServices;
 import dev.pileus.model.store.ClusterImage;
@@ -19,17 +22,30 @@ import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.UnreadPart.Part;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /// Decides whether a member's host may be rebooted.
-record RebootReader(ClusterImage image, String name, QuorumForecast quorum) {
+final class RebootReader {
+    private final ClusterImage image;
+    private final String name;
+    private final QuorumForecast quorum;
+    private final Set<StartRisk> named = new LinkedHashSet<>();
+    private Optional<MaintenanceForecast<EvacuationPlan>> evacuation = Optional.empty();
+
+    private RebootReader(ClusterImage image, String name, QuorumForecast quorum) {
+        this.image = image;
+        this.name = name;
+        this.quorum = quorum;
+    }
 
     /// Assesses a reboot without assuming that the member hands over its voter role: a reboot needs
     /// no evacuation, and a shutdown hands over only if there are several voters and it has the
     /// time.
-    static MemberVerdict read(ClusterImage image, String name) {
+    static RebootAssessment read(ClusterImage image, String name) {
         var reader = new RebootReader(image, name, QuorumReader.forecast(image, name, false));
         var member = image.member(name).filter(one -> !one.isSilent());
         var unlisted =
@@ -41,15 +57,17 @@ record RebootReader(ClusterImage image, String name, QuorumForecast quorum) {
         var unread = new ArrayList<>(ServiceDoubts.unread(image));
         // The profiles hold the lock of a rolling maintenance.
         Doubt.about(image, Part.PROFILES).ifPresent(unread::add);
-        return new MemberVerdict(
-                name,
-                reader.quorum(),
-                member.map(reader::database).orElse(absent),
-                member.map(reader::instances).orElse(absent),
-                OwnWork.of(image).headline(),
-                reader.rivals(),
-                HostServices.forReboot(image, List.of(name)),
-                member.isPresent() ? unread : List.of());
+        var verdict =
+                new MemberVerdict(
+                        name,
+                        reader.quorum,
+                        member.map(reader::database).orElse(absent),
+                        member.map(reader::instances).orElse(absent),
+                        OwnWork.of(image).headline(),
+                        reader.rivals(),
+                        HostServices.forReboot(image, List.of(name)),
+                        member.isPresent() ? unread : List.of());
+        return new RebootAssessment(verdict, List.copyOf(reader.named), reader.evacuation);
     }
 
     private static Aspect unknown(List<Doubt> doubts) {
@@ -141,27 +159,21 @@ record RebootReader(ClusterImage image, String name, QuorumForecast quorum) {
             return Answer.NOW;
         }
         grounds.add(new Ground.RunningInstances(running));
-        var plan = EvacuationPlan.of(image, name, EvacuationMode.AUTOMATIC);
+        var forecast = Forecaster.INSTANCE.evacuation(image, name, EvacuationMode.AUTOMATIC, "");
+        var plan = forecast.plan();
         if (!plan.canRun()) {
             grounds.add(new Ground.CannotBeEvacuated(plan.obstacles()));
             return Answer.NO;
         }
-        var risks = StartRisk.in(plan);
+        evacuation = Optional.of(forecast);
+        var risks = forecast.failures();
         var services =
-                ReplicaStops.of(image, plan, List.of()).stream()
+                ReplicaStops.of(image, forecast, List.of()).stream()
                         .filter(ReplicaStops::stopsAll)
                         .map(one -> one.risk(name))
                         .toList();
         // An outage of a published service is named, and does not change the answer.
-        var named =
-                Stream.of(services, risks, StartRisk.outagesIn(plan))
-                        .flatMap(List::stream)
-                        .filter(one -> !ReplicaMove.isNote(one))
-                        .distinct()
-                        .toList();
-        if (!named.isEmpty()) {
-            grounds.add(new Ground.Uncertain(named.stream().map(StartRisk::doubt).toList()));
-        }
+        Stream.of(services, risks, forecast.outages()).forEach(named::addAll);
         var staying = which(plan, UserImpact.LEFT_RUNNING);
         var failing = which(plan, UserImpact.STOPPED_BY_FAILURE);
         staying.addAll(failing);
@@ -196,11 +208,10 @@ record RebootReader(ClusterImage image, String name, QuorumForecast quorum) {
                     new StartRisk.Cause(
                             StartRisk.Likelihood.POSSIBLE,
                             StartRisk.Stage.COPY,
-                            "services.placementGroup",
-                            "");
+                            Hazard.PLACEMENT_GROUP,
+                            List.of(""));
             var others = image.memberNames().stream().filter(one -> !one.equals(name)).toList();
-            grounds.add(
-                    new Ground.Uncertain(List.of(new StartRisk(cause, unplaced, others).doubt())));
+            named.add(new StartRisk(cause, unplaced, others));
         }
         // Only its warnings tell that a target has lost a pool or a network.
         var unwarned = Doubt.about(image, Part.WARNINGS);

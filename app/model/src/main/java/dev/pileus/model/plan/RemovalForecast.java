@@ -1,7 +1,11 @@
 package dev.pileus.model.plan;
 
 import dev.pileus.api.MemberStatus;
+import dev.pileus.model.internal.forecast.start.MaintenanceForecast;
 import dev.pileus.model.plan.Destination.Obstacle;
+import dev.pileus.model.plan.internal.Forecaster;
+import dev.pileus.model.plan.internal.ReleasedForecasts;
+import dev.pileus.model.plan.internal.RemovalAssessment;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
@@ -75,32 +79,42 @@ public record RemovalForecast(
     ///
     /// @param remote name of this cluster in the stock client, empty when it has none
     public static RemovalForecast of(ClusterImage image, String member, String remote) {
+        return ReleasedForecasts.encode(assess(image, member, remote));
+    }
+
+    static RemovalAssessment assess(ClusterImage image, String member, String remote) {
         var known = image.member(member);
         boolean answers = known.filter(MemberImage::isSilent).isEmpty();
         boolean rests = known.filter(one -> one.condition().inMaintenance()).isPresent();
         var there = image.instancesOn(member).stream().map(InstanceKey::of).toList();
-        var evacuation =
+        var forecast =
                 answers && !rests && !there.isEmpty()
                         ? Optional.of(
-                                EvacuationPlan.of(image, member, EvacuationMode.AUTOMATIC, remote))
-                        : Optional.<EvacuationPlan>empty();
+                                Forecaster.INSTANCE.evacuation(
+                                        image, member, EvacuationMode.AUTOMATIC, remote))
+                        : Optional.<MaintenanceForecast<EvacuationPlan>>empty();
+        var evacuation = forecast.map(MaintenanceForecast::plan);
         var roles = new RoleForecast(image, member, ServerRules.of(image.server()));
         var obstacles = new ArrayList<>(obstacles(image, member, roles));
         if (obstacles.isEmpty()) {
             evacuation.ifPresent(plan -> obstacles.addAll(plan.obstacles()));
         }
-        return new RemovalForecast(
-                member,
-                answers,
-                evacuation,
-                evacuation.map(RemovalForecast::staying).orElse(answers ? there : List.of()),
-                answers ? List.of() : there,
-                image.server().environment().serverName().equals(member),
-                successor(image, member),
-                Quorum.of(image),
-                roles.afterwards(),
-                obstacles,
-                new InstancePrediction(image).rescuable(member));
+        var removal =
+                new RemovalForecast(
+                        member,
+                        answers,
+                        evacuation,
+                        evacuation
+                                .map(RemovalForecast::staying)
+                                .orElse(answers ? there : List.of()),
+                        answers ? List.of() : there,
+                        image.server().environment().serverName().equals(member),
+                        successor(image, member),
+                        Quorum.of(image),
+                        roles.afterwards(),
+                        obstacles,
+                        new InstancePrediction(image).rescuable(member));
+        return new RemovalAssessment(removal, forecast, List.of());
     }
 
     private static Optional<String> successor(ClusterImage image, String member) {

@@ -2,6 +2,7 @@ package dev.pileus.model.plan;
 
 import dev.pileus.api.Instance;
 import dev.pileus.model.internal.forecast.start.ArrivalMode;
+import dev.pileus.model.internal.forecast.start.Hazard;
 import dev.pileus.model.internal.forecast.start.ReplicaMove;
 import dev.pileus.model.internal.forecast.start.StartForecast;
 import dev.pileus.model.internal.forecast.start.StartRisk;
@@ -111,14 +112,14 @@ final class ReplicaPlacement {
                 .toList();
     }
 
-    /// Returns a warning for each replica that may join another on its target, or in a failure
-    /// domain although there is a better one.
-    List<Caution> cautions(List<InstanceForecast> forecasts) {
+    /// Returns a risk for each replica that may join another on its target, or in a failure domain
+    /// although there is a better one.
+    List<StartRisk> sharing(List<InstanceForecast> forecasts) {
         var targets =
                 forecasts.stream()
                         .filter(one -> !apart.rules(instance(one)).isEmpty())
                         .collect(Collectors.toMap(InstanceForecast::key, this::targets));
-        var cautions = new ArrayList<Caution>();
+        var risks = new ArrayList<StartRisk>();
         for (var one : forecasts) {
             var possible = targets.getOrDefault(one.key(), List.of());
             if (possible.isEmpty()) {
@@ -137,13 +138,13 @@ final class ReplicaPlacement {
             var shared = possible.stream().filter(taken::contains).toList();
             var places = shared.isEmpty() ? worse(instance, possible) : shared;
             if (!places.isEmpty()) {
-                var key = shared.isEmpty() ? "replicas.sharesDomain" : "replicas.sharesMember";
-                cautions.add(
-                        StartRisk.ofReplicas(key, service(instance), List.of(one.key()), places)
-                                .caution());
+                var hazard = shared.isEmpty() ? Hazard.SHARES_DOMAIN : Hazard.SHARES_MEMBER;
+                risks.add(
+                        StartRisk.ofReplicas(
+                                hazard, service(instance), List.of(one.key()), places));
             }
         }
-        return cautions;
+        return risks;
     }
 
     private List<String> targets(InstanceForecast one) {

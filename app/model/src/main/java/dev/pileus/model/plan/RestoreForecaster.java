@@ -3,9 +3,9 @@ package dev.pileus.model.plan;
 import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
 import dev.pileus.model.internal.forecast.start.ArrivalMode;
+import dev.pileus.model.internal.forecast.start.MaintenanceForecast;
 import dev.pileus.model.internal.forecast.start.ReplicaStops;
 import dev.pileus.model.internal.forecast.start.StartForecast;
-import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.plan.ActionRule.EvacuationAction;
 import dev.pileus.model.plan.LeftoverInstances.AutoStart;
 import dev.pileus.model.plan.LeftoverInstances.Origins;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /// Computes a restore plan.
 record RestoreForecaster(
         ClusterImage image, String member, RestoreMode mode, String remote, ServerRules rules) {
-    RestorePlan plan() {
+    MaintenanceForecast<RestorePlan> plan() {
         var away = Origins.away(image, member);
         boolean skips = mode == RestoreMode.SKIP;
         var starts = new StartForecast(image);
@@ -34,26 +34,21 @@ record RestoreForecaster(
                 skips
                         ? List.<ReturnForecast>of()
                         : away.stream().map(one -> returning(one, starts)).toList();
-        var cautions =
-                Stream.concat(
-                                starts.risks().stream().map(StartRisk::caution),
-                                cautions(away).stream())
-                        .toList();
         var keys = starting.stream().map(InstanceKey::of).toList();
         var counts = counts(returning);
         var obstacles = new Obstacles(image, member, rules).toRestore(mode, away);
-        Function<List<Caution>, RestorePlan> plan =
-                all ->
-                        new RestorePlan(
-                                member,
-                                mode,
-                                returning,
-                                keys,
-                                counts,
-                                all,
-                                List.of(step()),
-                                obstacles);
-        return plan.apply(ReplicaStops.cautions(image, plan.apply(cautions)));
+        var plan =
+                new RestorePlan(
+                        member,
+                        mode,
+                        returning,
+                        keys,
+                        counts,
+                        cautions(away),
+                        List.of(step()),
+                        obstacles);
+        var risks = ReplicaStops.risks(image, new MaintenanceForecast<>(plan, starts.risks()));
+        return new MaintenanceForecast<>(plan, risks);
     }
 
     private static List<Instance> inServerOrder(Stream<Instance> instances) {

@@ -2,6 +2,8 @@ package dev.pileus.model.plan;
 
 import dev.pileus.model.plan.Destination.Obstacle;
 import dev.pileus.model.plan.Quorum.MemberCount;
+import dev.pileus.model.plan.internal.Forecaster;
+import dev.pileus.model.plan.internal.ReleasedForecasts;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import java.util.List;
@@ -39,8 +41,7 @@ public record RestorePlan(
     /// @param remote name of this cluster in the stock client, empty when it has none
     public static RestorePlan of(
             ClusterImage image, String member, RestoreMode mode, String remote) {
-        var rules = ServerRules.of(image.server());
-        return new RestoreForecaster(image, member, mode, remote, rules).plan();
+        return ReleasedForecasts.encode(Forecaster.INSTANCE.restore(image, member, mode, remote));
     }
 
     /// Returns the restore modes that the server supports, the default first.

@@ -5,6 +5,7 @@ import dev.pileus.model.plan.Quorum.QuorumForecast;
 import dev.pileus.model.plan.SafeToReboot.Answer;
 import dev.pileus.model.plan.SafeToReboot.Ground;
 import dev.pileus.model.plan.internal.MemberVerdict;
+import dev.pileus.model.plan.internal.ReleasedForecasts;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import java.util.List;
@@ -101,6 +102,6 @@ public record SafeToReboot(Answer answer, List<Ground> grounds, QuorumForecast q
 
     /// Returns the verdict with the answer of each service. Not API.
     public static MemberVerdict verdict(ClusterImage image, String member) {
-        return RebootReader.read(image, member);
+        return ReleasedForecasts.encode(RebootReader.read(image, member));
     }
 }

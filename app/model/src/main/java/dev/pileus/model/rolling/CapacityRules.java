@@ -1,21 +1,19 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.model.health.Headroom;
-import dev.pileus.model.internal.forecast.start.JointEvacuation;
+import dev.pileus.model.internal.forecast.start.Hazard;
+import dev.pileus.model.internal.forecast.start.MaintenanceForecast;
 import dev.pileus.model.internal.forecast.start.MemoryEstimate;
-import dev.pileus.model.internal.forecast.start.ReplicaMove;
-import dev.pileus.model.internal.forecast.start.ReplicaStops;
 import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.members.CautionTexts;
-import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.plan.Caution;
 import dev.pileus.model.plan.Destination;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.RestoreMode;
 import dev.pileus.model.plan.RestorePlan;
 import dev.pileus.model.plan.UserImpact;
-import dev.pileus.model.request.MemberRequest;
-import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.plan.internal.Forecaster;
+import dev.pileus.model.plan.internal.JointEvacuation;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
@@ -44,19 +42,13 @@ final class CapacityRules {
     /// @param passing whether it may go away by itself
     record Warning(Remark remark, Set<String> keys, boolean passing) {}
 
-    /// Plans a member's evacuation without the caution that Ceph was not checked, since [CephGates]
-    /// checks it.
-    static MaintenancePlan evacuationPlan(
+    static MaintenanceForecast<EvacuationPlan> evacuationPlan(
             ClusterImage image, String member, RollingRequest request) {
-        var draft =
-                new MemberRequest.Evacuate(member, request.mode())
-                        .draft(image, PlanningContext.of(""));
-        return new MaintenancePlan(draft.plan(), draft.commands(), draft.domain());
+        return Forecaster.INSTANCE.evacuation(image, member, request.mode(), "");
     }
 
-    static MaintenancePlan restorePlan(ClusterImage image, String member) {
-        return new MemberRequest.Restore(member, RestoreMode.EVERYTHING, "")
-                .draft(image, PlanningContext.of(""));
+    static MaintenanceForecast<RestorePlan> restorePlan(ClusterImage image, String member) {
+        return Forecaster.INSTANCE.restore(image, member, RestoreMode.EVERYTHING, "");
     }
 
     void evacuation(List<String> leaving, List<String> turn) {
@@ -66,7 +58,7 @@ final class CapacityRules {
             var plan = evacuationPlan(image, member, gates.request());
             problems.addAll(problems(plan));
             warnings(plan, turn).forEach(this::warn);
-            atRisk |= !StartRisk.in(plan.plan()).isEmpty();
+            atRisk |= !plan.failures().isEmpty();
         }
         problems.forEach(problem -> gates.add(Gate.open(Gate.Kind.CAPACITY, problem)));
         var joint = jointWarnings(image, gates.request(), leaving);
@@ -99,13 +91,15 @@ final class CapacityRules {
     }
 
     /// Returns why the plan cannot run, or would leave instances behind.
-    static List<Phrase> problems(MaintenancePlan plan) {
+    static List<Phrase> problems(MaintenanceForecast<?> forecast) {
         var problems = new ArrayList<Phrase>();
-        plan.obstacles().forEach(obstacle -> problems.add(obstacle.sentences()));
-        StartRisk.in(plan.plan()).stream()
+        for (var obstacle : forecast.plan().obstacles()) {
+            problems.add(CautionTexts.obstacle(obstacle));
+        }
+        forecast.failures().stream()
                 .filter(StartRisk::isCertain)
                 .forEach(risk -> problems.add(risk.remark().sentences()));
-        if (plan.plan() instanceof EvacuationPlan evacuation) {
+        if (forecast.plan() instanceof EvacuationPlan evacuation) {
             var stuck =
                     evacuation.instances().stream()
                             .filter(one ->
@@ -125,46 +119,47 @@ final class CapacityRules {
 
     /// Returns the plan's cautions as warnings, except those caused by evacuating several members
     /// together and those that other preconditions cover.
-    static List<Warning> warnings(MaintenancePlan plan, List<String> turn) {
+    static List<Warning> warnings(MaintenanceForecast<?> forecast, List<String> turn) {
         var warnings = new ArrayList<Warning>();
-        boolean restores = plan.plan() instanceof RestorePlan;
-        for (var caution : plan.plan().cautions()) {
+        boolean restores = forecast.plan() instanceof RestorePlan;
+        forecast.risks().stream()
+                .filter(risk -> !risk.isCertain())
+                // By then the run has checked the instances that ran before.
+                .filter(risk -> !(restores && risk.hazard() == Hazard.REPLICAS_LEFT_STOPPED))
+                .forEach(risk -> warnings.add(warning(risk)));
+        for (var caution : forecast.plan().cautions()) {
             boolean own =
                     caution instanceof Caution.OthersInMaintenance
                             || (caution instanceof Caution.Uncertain && restores)
                             || (caution instanceof Caution.OriginElsewhere(_, var origin)
                                     && turn.contains(origin));
-            var risk = StartRisk.of(caution);
-            if (risk.isPresent()) {
-                risk.filter(one -> !one.isCertain() && !ReplicaMove.isNote(one))
-                        // By then the run has checked the instances that ran before.
-                        .filter(one -> !(restores && ReplicaStops.isLeftStopped(one)))
-                        .map(CapacityRules::warning)
-                        .ifPresent(warnings::add);
-            } else if (!own) {
+            if (!own) {
                 boolean passing =
                         caution instanceof Caution.Uncertain
                                 || caution instanceof Caution.StaleImage;
-                CautionTexts.remark(plan.plan().member(), caution)
+                CautionTexts.remark(forecast.plan().member(), caution)
                         .filter(remark -> remark.tone() != Tone.NEUTRAL)
                         .ifPresent(remark ->
                                 warnings.add(new Warning(remark, keys(caution), passing)));
             }
         }
+        forecast.sharing().forEach(risk -> warnings.add(warning(risk)));
         return warnings;
     }
 
     /// Returns a warning that is accepted by cause and instance, since targets change during a run.
     private static Warning warning(StartRisk risk) {
-        if (ReplicaStops.isOutage(risk)) {
+        if (risk.hazard() == Hazard.REPLICAS_OUTAGE) {
             // Starting the run does not accept it: ReplicaGate asks when the step is due.
             return new Warning(risk.remark(), Set.of(), false);
         }
         var cause = risk.cause();
+        // The files of runs hold these keys.
+        var key = cause.hazard().textKey() + " " + String.join("\t", cause.arguments());
         return new Warning(
                 risk.remark(),
                 risk.instances().stream()
-                        .map(one -> String.join(" ", cause.textKey(), cause.subject(), one.title()))
+                        .map(instance -> key + " " + instance.title())
                         .collect(Collectors.toSet()),
                 cause.likelihood() == StartRisk.Likelihood.UNREAD);
     }

@@ -4,9 +4,12 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.client.login.internal.LoginProblem;
 import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.internal.forecast.start.MaintenanceForecast;
 import dev.pileus.model.internal.maintenance.DisplacedInstances;
 import dev.pileus.model.internal.readback.ResultReport;
 import dev.pileus.model.members.MaintenancePlan;
+import dev.pileus.model.plan.StockCommands;
+import dev.pileus.model.plan.internal.ReleasedForecasts;
 import dev.pileus.model.rolling.Hold.Choice;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.MemberRun.StepState;
@@ -115,8 +118,8 @@ final class MaintenanceSteps implements AutoCloseable {
         var survey = gates.survey();
         if (survey.status(name) != MemberStatus.EVACUATED) {
             var plan = CapacityRules.evacuationPlan(survey.image(), name, run.request());
-            return replicas.passes(gates, Step.EVACUATE, plan.plan(), turn)
-                    && begin(Step.EVACUATE, member, plan);
+            return replicas.passes(gates, Step.EVACUATE, plan, turn)
+                    && begin(Step.EVACUATE, member, plan, survey);
         }
         if (member.state(Step.EVACUATE).attempt() > 1) {
             // An earlier attempt has completed it; its result is checked as that of an unseen step.
@@ -151,13 +154,13 @@ final class MaintenanceSteps implements AutoCloseable {
             return end(Step.RESTORE, member, StepState.Status.DONE, Phrase.verbatim(""));
         }
         var plan = CapacityRules.restorePlan(survey.image(), name);
-        if (!replicas.passes(gates, Step.RESTORE, plan.plan(), List.of())) {
+        if (!replicas.passes(gates, Step.RESTORE, plan, List.of())) {
             return false;
         }
         var running = DisplacedInstances.running(survey.image().instances(), name);
         var keys = running.stream().map(key -> RunBaseline.returning(member, key)).toList();
         context.advance(draft -> draft.accept(Set.copyOf(keys)));
-        return begin(Step.RESTORE, member, plan);
+        return begin(Step.RESTORE, member, plan, survey);
     }
 
     /// Starts what a step has stopped, in case that its failure was not seen as it happened.
@@ -172,7 +175,11 @@ final class MaintenanceSteps implements AutoCloseable {
         }
     }
 
-    private boolean begin(Step step, MemberRun member, MaintenancePlan plan) {
+    private boolean begin(
+            Step step, MemberRun member, MaintenanceForecast<?> forecast, RunSurvey survey) {
+        var commands = new StockCommands(survey.image().server().product(), "");
+        // Omits the caution that Ceph was not checked, since CephGates checks it.
+        var plan = new MaintenancePlan(ReleasedForecasts.encode(forecast), commands, "", false);
         context.advance(
                 draft -> draft.step(member.name(), step, state -> state.begun(context.now())));
         own = Optional.of(context.cluster().start(plan, context.production()));

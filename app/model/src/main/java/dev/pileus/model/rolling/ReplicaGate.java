@@ -1,10 +1,10 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.api.Instance;
+import dev.pileus.model.internal.forecast.start.MaintenanceForecast;
 import dev.pileus.model.internal.forecast.start.ReplicaStops;
 import dev.pileus.model.internal.readiness.InstanceCommand.Result;
 import dev.pileus.model.internal.readiness.ReadinessCheck;
-import dev.pileus.model.plan.Plan;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
@@ -49,12 +49,13 @@ final class ReplicaGate implements AutoCloseable {
     ///
     /// @param gates the step's other preconditions, just read and all passed
     /// @param turn the members that are about to go down
-    boolean passes(Gates gates, Step step, Plan plan, List<String> turn) {
+    boolean passes(Gates gates, Step step, MaintenanceForecast<?> forecast, List<String> turn) {
+        var plan = forecast.plan();
         var away = new HashSet<>(turn);
         away.addAll(TurnOrder.unproven(context.run().members()));
         away.remove(plan.member());
         var asked = new ArrayList<String>();
-        for (var stops : ReplicaStops.of(gates.survey().image(), plan, away)) {
+        for (var stops : ReplicaStops.of(gates.survey().image(), forecast, away)) {
             var service = stops.rule().title();
             var key = String.join(" ", "last replica", step.name(), plan.member(), service);
             if (gates.baseline().accepts(key)) {

@@ -4,8 +4,9 @@ import dev.pileus.api.MemberStatus;
 import dev.pileus.model.health.CephSurvey;
 import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.internal.state.IdentityView;
-import dev.pileus.model.plan.EvacuationPlan;
+import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.plan.Quorum;
+import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.MemberRun.StepState;
 import dev.pileus.model.rolling.RunState.Phase;
@@ -260,10 +261,10 @@ final class RollingPlanner {
             var plan = CapacityRules.evacuationPlan(image, member, request);
             obstacles.addAll(CapacityRules.problems(plan));
             CapacityRules.warnings(plan, turn).forEach(this::warn);
-            plan.acknowledgement().ifPresent(statements::add);
-            if (plan.plan() instanceof EvacuationPlan evacuation) {
-                restarts.add(image, evacuation);
-            }
+            new MaintenancePlan(plan.plan(), new StockCommands(image.server().product(), ""))
+                    .acknowledgement()
+                    .ifPresent(statements::add);
+            restarts.add(image, plan.plan());
         }
         CapacityRules.jointWarnings(image, request, leaving).forEach(this::warn);
     }

@@ -1,12 +1,13 @@
 package dev.pileus.model.status;
 
-import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.internal.text.OversizeTexts;
 import dev.pileus.model.plan.Doubt;
+import dev.pileus.model.plan.internal.ReleasedForecasts;
 import dev.pileus.model.plan.internal.ServiceDoubts;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
 import java.util.List;
 import java.util.Locale;
 
@@ -38,7 +39,8 @@ public final class DoubtTexts {
             case Doubt.Unread(var part) ->
                     ServiceDoubts.service(doubt)
                             .map(service -> Phrase.of("services.unconfirmed", service.title()))
-                            .or(() -> StartRisk.of(doubt).map(risk -> risk.remark().sentences()))
+                            .or(() ->
+                                    ReleasedForecasts.remark(List.of(doubt)).map(Remark::sentences))
                             .orElseGet(() -> unread(part));
             case Doubt.CephUnasked(var members) ->
                     Phrase.of("status.doubt.ceph", Phrase.firstOf(members, MOST, ", "));

@@ -27,6 +27,7 @@ import dev.pileus.model.plan.RestorePlan;
 import dev.pileus.model.plan.SafeToReboot;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.plan.UserImpact;
+import dev.pileus.model.plan.internal.ReleasedForecasts;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.FreshImage;
 import dev.pileus.model.store.InstanceKey;
@@ -143,7 +144,7 @@ final class ForecastTrial implements AutoCloseable {
     }
 
     private void compareEnding(Plan plan, PlanEnding result) {
-        var risks = StartRisk.in(plan);
+        var risks = ReleasedForecasts.decode(plan).failures();
         expect(
                 tally.count(
                         faulty, risks.stream().map(StartRisk::remark).toList(), result.completed()),

@@ -12,6 +12,7 @@ import dev.pileus.model.members.InstanceMove;
 import dev.pileus.model.plan.EvacuationMode;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.StockCommands;
+import dev.pileus.model.plan.internal.ReleasedForecasts;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.FreshImage;
 import dev.pileus.model.store.InstanceKey;
@@ -120,13 +121,13 @@ class InstanceTiesIT {
         assertThat(Outages.announcesForward(move(image, "web"), "192.0.2.1")).isTrue();
         assertThat(Outages.announcesForward(move(image, "web"), "192.0.2.2")).isFalse();
         assertThat(Outages.announcesForward(move(image, "db"), "192.0.2.2")).isTrue();
-        assertThat(StartRisk.outagesIn(evacuation(image)))
+        assertThat(ReleasedForecasts.decode(evacuation(image)).outages())
                 .map(risk -> risk.cause().likelihood() + " " + risk.cause().subject())
                 .containsExactlyInAnyOrder(
                         "CERTAIN 192.0.2.1\t80/tcp\tties\tm1", "CERTAIN 192.0.2.2\t*\tties\tm1");
 
         cluster.launch("twin", "m2", BridgedGuests.withAddress("10.77.0.50"));
-        assertThat(StartRisk.in(evacuation(read(server))))
+        assertThat(ReleasedForecasts.decode(evacuation(read(server))).failures())
                 .filteredOn(StartRisk::isCertain)
                 .map(risk -> risk.cause().subject())
                 .containsExactly("10.77.0.50\ttwin");

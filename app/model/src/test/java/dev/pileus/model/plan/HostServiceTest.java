@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.model.internal.status.VerdictRow;
 import dev.pileus.model.internal.status.WhatIf;
 import dev.pileus.model.plan.SafeToReboot.Answer;
+import dev.pileus.model.plan.internal.Forecaster;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.rolling.RunMarker;
@@ -36,7 +37,7 @@ class HostServiceTest {
     }
 
     private String rows() {
-        return VerdictRow.of(SafeToReboot.verdict(scene.image(), "m4")).stream()
+        return VerdictRow.of(Forecaster.INSTANCE.reboot(scene.image(), "m4")).stream()
                 .map(row -> messages.text(row.ground()))
                 .collect(Collectors.joining("\n"));
     }

@@ -3,7 +3,6 @@ package dev.pileus.model.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Instance;
-import dev.pileus.model.internal.forecast.start.JointEvacuation;
 import dev.pileus.model.internal.forecast.start.Outages;
 import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.internal.state.Observations;
@@ -11,6 +10,8 @@ import dev.pileus.model.internal.ties.BridgeForwards;
 import dev.pileus.model.internal.ties.BridgeForwards.Bridge;
 import dev.pileus.model.internal.ties.BridgeForwards.Forward;
 import dev.pileus.model.members.InstanceMove;
+import dev.pileus.model.plan.internal.JointEvacuation;
+import dev.pileus.model.plan.internal.ReleasedForecasts;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Remark;
@@ -302,7 +303,9 @@ class OutageForecastTest {
 
     private static List<String> describe(Plan plan) {
         return describe(
-                Stream.concat(StartRisk.in(plan).stream(), StartRisk.outagesIn(plan).stream()));
+                Stream.concat(
+                        ReleasedForecasts.decode(plan).failures().stream(),
+                        ReleasedForecasts.decode(plan).outages().stream()));
     }
 
     private static List<String> describe(Stream<StartRisk> risks) {
@@ -312,8 +315,8 @@ class OutageForecastTest {
                                 .formatted(
                                         one.likelihood(),
                                         one.stage(),
-                                        one.textKey().replaceFirst(".*\\.", ""),
-                                        one.subject().replace('\t', ' ')))
+                                        one.hazard().textKey().replaceFirst(".*\\.", ""),
+                                        String.join(" ", one.arguments())))
                 .toList();
     }
 }

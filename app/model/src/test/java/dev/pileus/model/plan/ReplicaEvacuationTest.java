@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
-import dev.pileus.model.internal.forecast.start.ReplicaMove;
 import dev.pileus.model.internal.state.ApartRules;
 import dev.pileus.model.internal.status.VerdictRow;
 import dev.pileus.model.members.CautionTexts;
 import dev.pileus.model.plan.Quorum.MemberCount;
 import dev.pileus.model.plan.SafeToReboot.Answer;
+import dev.pileus.model.plan.internal.Forecaster;
+import dev.pileus.model.plan.internal.ReleasedForecasts;
 import dev.pileus.model.scriptlet.ScriptletSetup;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
@@ -28,7 +29,7 @@ class ReplicaEvacuationTest {
         scene.add(replica("db1", "m1")).add(replica("db2", "m1"));
 
         assertThat(answer()).isEqualTo(Answer.NO);
-        var row = VerdictRow.of(SafeToReboot.verdict(scene.image(), "m1")).getFirst();
+        var row = VerdictRow.of(Forecaster.INSTANCE.reboot(scene.image(), "m1")).getFirst();
         assertThat(ENGLISH.text(row.ground()))
                 .contains("Every running replica of db is on m1: db1, db2.", "can interrupt db")
                 .doesNotContain("moves first");
@@ -188,7 +189,7 @@ class ReplicaEvacuationTest {
     }
 
     private static List<String> moves(Plan plan) {
-        return ReplicaMove.in(plan).stream()
+        return ReleasedForecasts.decode(plan).moves().stream()
                 .map(one ->
                         one.instance().name()
                                 + " "

@@ -3,7 +3,6 @@ package dev.pileus.model.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Instance;
-import dev.pileus.model.internal.forecast.start.JointEvacuation;
 import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.internal.state.Availability;
 import dev.pileus.model.internal.state.Availability.Kind;
@@ -12,6 +11,8 @@ import dev.pileus.model.internal.state.EvacuatedBackups;
 import dev.pileus.model.internal.state.MeasuredUsage;
 import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.members.InstanceMove;
+import dev.pileus.model.plan.internal.JointEvacuation;
+import dev.pileus.model.plan.internal.ReleasedForecasts;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterImage;
@@ -235,7 +236,8 @@ class StartForecastTest {
         assertThat(SafeToReboot.of(image, "m1").grounds())
                 .contains(
                         new SafeToReboot.Ground.Uncertain(
-                                List.of(StartRisk.in(evacuation(image)).getFirst().doubt())));
+                                ((Caution.Uncertain) evacuation(image).cautions().getFirst())
+                                        .doubts()));
     }
 
     @Test
@@ -334,10 +336,13 @@ class StartForecastTest {
 
         var plan = RestorePlan.of(image, "m1", RestoreMode.EVERYTHING);
 
-        assertThat(describe(StartRisk.in(plan)))
+        assertThat(describe(ReleasedForecasts.decode(plan).failures()))
                 .containsExactly("CERTAIN setting [m1]", "CERTAIN backups [m1]");
         assertThat(plan.returning().getFirst().meanwhile()).isEqualTo(UserImpact.LEFT_RUNNING);
-        assertThat(StartRisk.in(RestorePlan.of(image, "m1", RestoreMode.SKIP))).isEmpty();
+        assertThat(
+                        ReleasedForecasts.decode(RestorePlan.of(image, "m1", RestoreMode.SKIP))
+                                .failures())
+                .isEmpty();
     }
 
     private static Scene cluster(Software software) {
@@ -386,7 +391,7 @@ class StartForecastTest {
     }
 
     private static List<String> risks(ClusterImage image) {
-        return describe(StartRisk.in(evacuation(image)));
+        return describe(ReleasedForecasts.decode(evacuation(image)).failures());
     }
 
     private static List<String> describe(List<StartRisk> risks) {
@@ -395,7 +400,7 @@ class StartForecastTest {
                         "%s %s %s"
                                 .formatted(
                                         one.cause().likelihood(),
-                                        one.cause().textKey().replace("plan.start.", ""),
+                                        one.hazard().textKey().replace("plan.start.", ""),
                                         one.targets()))
                 .toList();
     }

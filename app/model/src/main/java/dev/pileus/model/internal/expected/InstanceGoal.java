@@ -1,7 +1,6 @@
 package dev.pileus.model.internal.expected;
 
 import dev.pileus.api.Instance;
-import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.plan.Destination;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.InstanceForecast;
@@ -9,6 +8,7 @@ import dev.pileus.model.plan.Plan;
 import dev.pileus.model.plan.RestorePlan;
 import dev.pileus.model.plan.RestorePlan.ReturnForecast;
 import dev.pileus.model.plan.UserImpact;
+import dev.pileus.model.plan.internal.ReleasedForecasts;
 import dev.pileus.model.store.InstanceKey;
 import java.util.Collection;
 import java.util.Comparator;
@@ -91,7 +91,7 @@ public record InstanceGoal(
     /// deletes.
     public static List<InstanceGoal> of(Plan plan) {
         var atRisk =
-                StartRisk.in(plan).stream()
+                ReleasedForecasts.decode(plan).failures().stream()
                         .flatMap(risk -> risk.instances().stream())
                         .collect(Collectors.toSet());
         // A failed start is no success, even if it was predicted.

@@ -4,12 +4,13 @@ import dev.pileus.api.Flags;
 import dev.pileus.api.Project;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.base.internal.Sizes;
-import dev.pileus.model.internal.members.RemovalObstacle.Cause;
 import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.internal.state.Availability;
 import dev.pileus.model.internal.state.MemberConfigs;
-import dev.pileus.model.plan.RemovalForecast;
 import dev.pileus.model.plan.VolumeMove;
+import dev.pileus.model.plan.internal.RemovalAssessment;
+import dev.pileus.model.plan.internal.RemovalObstacle;
+import dev.pileus.model.plan.internal.RemovalObstacle.Cause;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import java.util.ArrayList;
@@ -32,9 +33,9 @@ public record RemovalConditions(
     /// Returns the forecast with these obstacles, unless it has others.
     ///
     /// @param images the names of the images that only the member stores
-    public RemovalForecast addTo(
-            RemovalForecast plain, List<VolumeMove> moves, List<String> images) {
-        if (!plain.answers() || !plain.obstacles().isEmpty()) {
+    public RemovalAssessment addTo(
+            RemovalAssessment plain, List<VolumeMove> moves, List<String> images) {
+        if (!plain.removal().answers() || plain.isBlocked()) {
             return plain;
         }
         var found = new ArrayList<RemovalObstacle>();
@@ -51,18 +52,7 @@ public record RemovalConditions(
             }
         }
         image.definitions().projects().forEach(project -> group(project).ifPresent(found::add));
-        return new RemovalForecast(
-                plain.member(),
-                plain.answers(),
-                plain.evacuation(),
-                plain.staying(),
-                plain.lost(),
-                plain.isContact(),
-                plain.successor(),
-                plain.before(),
-                plain.after(),
-                found.stream().map(RemovalObstacle::released).toList(),
-                plain.rescuable());
+        return new RemovalAssessment(plain.removal(), plain.evacuation(), List.copyOf(found));
     }
 
     private Optional<RemovalObstacle> volume(VolumeMove move) {

@@ -1,10 +1,13 @@
 package dev.pileus.model.internal.status;
 
+import dev.pileus.model.internal.forecast.start.Hazard;
 import dev.pileus.model.plan.SafeToReboot;
 import dev.pileus.model.plan.SafeToReboot.Answer;
 import dev.pileus.model.plan.internal.MemberVerdict;
+import dev.pileus.model.plan.internal.RebootAssessment;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.status.RebootWords;
+import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -12,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -20,6 +24,8 @@ import java.util.stream.Stream;
 ///
 /// @param at when the evidence was read, unless it is the cluster's current state
 public record VerdictRow(Phrase title, Answer answer, Phrase ground, Optional<Instant> at) {
+    private static final int MOST_RISKS = 3;
+
     /// Returns the verdict's answer, with the condition on which it holds.
     public static Remark headline(MemberVerdict verdict) {
         var answer = verdict.answer();
@@ -40,7 +46,8 @@ public record VerdictRow(Phrase title, Answer answer, Phrase ground, Optional<In
     }
 
     /// Returns the rows of a verdict, the worst first.
-    public static List<VerdictRow> of(MemberVerdict verdict) {
+    public static List<VerdictRow> of(RebootAssessment assessment) {
+        var verdict = assessment.verdict();
         var rows = new ArrayList<VerdictRow>();
         verdict.run()
                 .ifPresent(state ->
@@ -61,13 +68,8 @@ public record VerdictRow(Phrase title, Answer answer, Phrase ground, Optional<In
         if (instances.grounds().isEmpty()) {
             rows.add(row("instances", instances.answer(), Phrase.of("services.noInstances")));
         } else if (!instances.equals(database)) {
-            // The words for an unknown answer leave out the quorum, which has its own row.
-            var grounds = new SafeToReboot(Answer.UNKNOWN, instances.grounds(), verdict.quorum());
-            rows.add(
-                    row(
-                            "instances",
-                            instances.answer(),
-                            new Phrase.Told(messages -> RebootWords.grounds(grounds, messages))));
+            var grounds = new Phrase.Told(messages -> instanceGrounds(assessment, messages));
+            rows.add(row("instances", instances.answer(), grounds));
         }
         verdict.services()
                 .forEach((service, one) ->
@@ -82,6 +84,26 @@ public record VerdictRow(Phrase title, Answer answer, Phrase ground, Optional<In
         }
         rows.sort(Comparator.comparing(VerdictRow::answer, MemberVerdict.SEVERITY.reversed()));
         return rows;
+    }
+
+    /// Names the risks after the first ground, which counts the instances.
+    private static String instanceGrounds(RebootAssessment assessment, Messages messages) {
+        var verdict = assessment.verdict();
+        var sentences = new ArrayList<String>();
+        for (var ground : verdict.instances().grounds()) {
+            // The words for an unknown answer leave out the quorum, which has its own row.
+            var alone = new SafeToReboot(Answer.UNKNOWN, List.of(ground), verdict.quorum());
+            sentences.add(RebootWords.grounds(alone, messages));
+        }
+        var risks =
+                assessment.risks().stream()
+                        .sorted(
+                                Comparator.comparing(
+                                        risk -> risk.hazard() != Hazard.PLACEMENT_GROUP))
+                        .limit(MOST_RISKS)
+                        .map(risk -> messages.text(risk.remark().sentences()));
+        sentences.addAll(1, risks.toList());
+        return String.join(messages.text("inspector.reboot.join"), new LinkedHashSet<>(sentences));
     }
 
     private static VerdictRow row(String title, Answer answer, Phrase ground) {

@@ -4,9 +4,9 @@ import dev.pileus.api.Instance;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.internal.balance.moves.BalanceRequest.Move;
 import dev.pileus.model.internal.forecast.start.ArrivalMode;
+import dev.pileus.model.internal.forecast.start.Hazard;
 import dev.pileus.model.internal.forecast.start.ReplicaStops;
 import dev.pileus.model.internal.forecast.start.StartForecast;
-import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.internal.state.ApartRules;
 import dev.pileus.model.internal.state.MeasuredUsage;
 import dev.pileus.model.internal.state.MeasuredUsage.Sample;
@@ -136,7 +136,7 @@ public final class MoveForecast {
     /// Returns whether no other target would do better: any move parts the neighbours on a member's
     /// own bridge or restarts a replica, and the rules have been compared already.
     private static boolean isUnavoidable(Remark caution) {
-        return Stream.of(StartRisk.NEIGHBOURS, "apart.", "replicas.")
+        return Stream.of(Hazard.NEIGHBOURS.textKey(), "apart.", "replicas.")
                 .anyMatch(prefix -> says(caution, prefix));
     }
 

@@ -12,6 +12,6 @@ record ArchitectureCheck(ClusterImage image) implements StartCheck {
         var needed = arrival.instance().architecture();
         return image.member(arrival.target()).stream()
                 .filter(one -> !ProcessorArchitectures.runs(one.member().architecture(), needed))
-                .map(_ -> Cause.certain("plan.start.architecture", needed));
+                .map(_ -> Cause.certain(Hazard.ARCHITECTURE, needed));
     }
 }

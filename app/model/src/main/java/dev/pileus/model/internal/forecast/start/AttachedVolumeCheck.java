@@ -47,7 +47,7 @@ final class AttachedVolumeCheck implements StartCheck {
 
     private Optional<Cause> check(Arrival arrival, Device disk) {
         var name = disk.get("pool") + "/" + volume(disk);
-        var missing = Cause.certain("plan.start.volume", name);
+        var missing = Cause.certain(Hazard.MISSING_VOLUME, name);
         var project =
                 image.definitions().home(arrival.instance().project(), "features.storage.volumes");
         return image.definitions()
@@ -58,7 +58,7 @@ final class AttachedVolumeCheck implements StartCheck {
                                         .contains(
                                                 new LocalVolume(
                                                         project, volume(disk), arrival.target()))
-                                ? Optional.of(Cause.certain("plan.outage.volume", name).inService())
+                                ? Optional.of(Cause.certain(Hazard.OTHER_VOLUME, name).inService())
                                         .filter(_ -> !arrival.isHome())
                                 : Optional.of(coversCopy() ? missing.duringCopy() : missing));
     }

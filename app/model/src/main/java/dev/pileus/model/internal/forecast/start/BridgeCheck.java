@@ -20,7 +20,6 @@ import java.util.stream.Stream;
 /// @param coversCopy whether stopped instances count, because they stay on their targets
 record BridgeCheck(ClusterImage image, Residents residents, boolean coversCopy)
         implements StartCheck {
-    static final String FORWARD = "plan.outage.forward";
 
     @Override
     public boolean concerns(Arrival arrival) {
@@ -52,7 +51,7 @@ record BridgeCheck(ClusterImage image, Residents residents, boolean coversCopy)
     }
 
     private static Cause unread(String bridge) {
-        return Cause.unread("plan.outage.forwardsUnread", bridge).inService();
+        return Cause.unread(Hazard.FORWARDS_UNREAD, bridge).inService();
     }
 
     private Stream<Cause> forwards(Arrival arrival, Attachment nic, Bridge bridge) {
@@ -61,17 +60,18 @@ record BridgeCheck(ClusterImage image, Residents residents, boolean coversCopy)
                 .filter(one -> one.member().equals(source))
                 .flatMap(forward -> {
                     var subject =
-                            Cause.subject(forward.listen(), forward.ports(), nic.link(), source);
+                            new String[] {forward.listen(), forward.ports(), nic.link(), source};
                     return leadsTo(forward, arrival.instance(), nic, bridge)
                             .map(leads ->
-                                    Stream.of(Cause.certain(FORWARD, subject))
+                                    Stream.of(Cause.certain(Hazard.FORWARD_STAYS, subject))
                                             .filter(_ ->
                                                     leads
                                                             && !isReplaced(
                                                                     forward, arrival, nic, bridge))
                                             .map(cause ->
                                                     bridge.joined() ? cause.doubted() : cause))
-                            .orElseGet(() -> Stream.of(Cause.unread(FORWARD, subject)));
+                            .orElseGet(
+                                    () -> Stream.of(Cause.unread(Hazard.FORWARD_STAYS, subject)));
                 })
                 .map(Cause::inService);
     }
@@ -138,11 +138,9 @@ record BridgeCheck(ClusterImage image, Residents residents, boolean coversCopy)
     private static Stream<Cause> lease(String address, Residents.Resident other, Bridge bridge) {
         var known = bridge.addresses().get(InstanceKey.of(other.instance()));
         return known == null
-                ? Stream.of(Cause.unread("plan.taken.leasesUnread", address))
+                ? Stream.of(Cause.unread(Hazard.LEASES_UNREAD, address))
                 : known.contains(address)
-                        ? Stream.of(
-                                Cause.certain(
-                                        "plan.taken.lease", Cause.subject(address, other.title())))
+                        ? Stream.of(Cause.certain(Hazard.LEASE_TAKEN, address, other.title()))
                         : Stream.empty();
     }
 
@@ -162,6 +160,6 @@ record BridgeCheck(ClusterImage image, Residents residents, boolean coversCopy)
                                 .anyMatch(one ->
                                         one.member().equals(arrival.target())
                                                 && one.listen().equals(address)))
-                .map(address -> Cause.possible("plan.taken.forward", address));
+                .map(address -> Cause.possible(Hazard.FORWARD_TAKEN, address));
     }
 }

@@ -23,13 +23,19 @@ final class ExclusiveUseCheck implements StartCheck {
     private final Map<InstanceKey, List<Claim>> claims = new HashMap<>();
 
     private enum Kind {
-        ADDRESS,
-        NAME,
-        INTERFACE,
-        ROUTE,
-        SOCKET,
-        SOCKET_FILE,
-        HARDWARE
+        ADDRESS(Hazard.ADDRESS_TAKEN),
+        NAME(Hazard.NAME_TAKEN),
+        INTERFACE(Hazard.INTERFACE_TAKEN),
+        ROUTE(Hazard.ROUTE_TAKEN),
+        SOCKET(Hazard.SOCKET_TAKEN),
+        SOCKET_FILE(Hazard.SOCKET_FILE_TAKEN),
+        HARDWARE(Hazard.HARDWARE_TAKEN);
+
+        private final Hazard hazard;
+
+        Kind(Hazard hazard) {
+            this.hazard = hazard;
+        }
     }
 
     /// A value that must be unique within a scope, such as a bridge and VLAN.
@@ -62,10 +68,9 @@ final class ExclusiveUseCheck implements StartCheck {
     }
 
     private Stream<Cause> conflict(Claim claim, Arrival arrival, Residents.Resident other) {
-        var key = "plan.taken." + claim.kind().name().toLowerCase(Locale.ROOT);
-        var subject = Cause.subject(claim.value(), other.title());
+
         boolean bothRun = arrival.runs() && other.runs();
-        var certain = Cause.certain(key, subject);
+        var certain = Cause.certain(claim.kind().hazard, claim.value(), other.title());
         boolean refused = arrival.runs() && reserves();
         return switch (claim.kind()) {
             case ADDRESS -> Stream.of(bothRun || refused ? certain : certain.atNextStart());

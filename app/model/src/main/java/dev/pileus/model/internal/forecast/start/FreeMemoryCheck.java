@@ -21,17 +21,15 @@ final class FreeMemoryCheck implements StartCheck {
     public Stream<Cause> check(Arrival arrival) {
         var free = memory.free(arrival.target());
         if (free.isEmpty()) {
-            return reported
-                    ? Stream.of(Cause.unread("plan.start.memoryUnread", ""))
-                    : Stream.empty();
+            return reported ? Stream.of(Cause.unread(Hazard.MEMORY_UNREAD, "")) : Stream.empty();
         }
         var instance = arrival.instance();
         if (memory.isGuessed(instance) && memory.free(instance.location()).isEmpty()) {
-            return Stream.of(Cause.unread("plan.start.useUnread", ""));
+            return Stream.of(Cause.unread(Hazard.USE_UNREAD, ""));
         }
         long needed = memory.needed(instance) + reserved.getOrDefault(arrival.target(), 0L);
         return needed > free.getAsLong()
-                ? Stream.of(Cause.possible("plan.start.memory", ""))
+                ? Stream.of(Cause.possible(Hazard.MEMORY, ""))
                 : Stream.empty();
     }
 

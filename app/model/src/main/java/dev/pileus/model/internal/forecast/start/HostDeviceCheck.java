@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 /// Finds the host paths, addresses and hardware that an instance needs on its target. They count as
 /// present if the instance has come from there, or if another one runs there with them.
 record HostDeviceCheck(ClusterImage image, HostUsage usage) implements StartCheck {
-    static final String UNSEEN = "plan.start.hostDevice";
 
     @Override
     public boolean concerns(Arrival arrival) {
@@ -26,11 +25,11 @@ record HostDeviceCheck(ClusterImage image, HostUsage usage) implements StartChec
     private static Cause cause(Attachment attached) {
         var device = attached.device();
         if (DeviceTie.of(attached.type()).isEmpty()) {
-            return Cause.possible(
-                    "plan.start.unknownDevice", Cause.subject(device.name(), attached.type()));
+            return Cause.possible(Hazard.UNKNOWN_DEVICE, device.name(), attached.type());
         }
         return Cause.possible(
-                UNSEEN, device.hostResource().isEmpty() ? device.name() : device.hostResource());
+                Hazard.HOST_DEVICE,
+                device.hostResource().isEmpty() ? device.name() : device.hostResource());
     }
 
     private Stream<Attachment> needs(Arrival arrival) {

@@ -30,17 +30,15 @@ record HostTrafficCheck(ClusterImage image) implements StartCheck {
                                     routes(one)
                                             .map(subnet ->
                                                     Cause.possible(
-                                                            "plan.outage.route",
-                                                            Cause.subject(subnet, source)));
+                                                            Hazard.ROUTE_LEAVES, subnet, source));
                             default -> Stream.empty();
                         });
     }
 
     private static Cause proxy(Arrival.Device device, String source) {
         return device.listensOnHost()
-                ? Cause.certain("plan.outage.proxy", Cause.subject(device.get("listen"), source))
-                : Cause.possible(
-                        "plan.outage.connect", Cause.subject(device.get("connect"), source));
+                ? Cause.certain(Hazard.PROXY_LEAVES, device.get("listen"), source)
+                : Cause.possible(Hazard.PROXY_CONNECTS, device.get("connect"), source);
     }
 
     /// Omits what the target announces: by BGP, or by answering for an address on the parent.

@@ -26,11 +26,11 @@ record HypervisorCheck(ClusterImage image) implements StartCheck {
     public Stream<Cause> check(Arrival arrival) {
         boolean machine = arrival.instance().isVirtualMachine();
         if (machine && Availability.lacksQemu(image, arrival.target())) {
-            var cause = Cause.certain("plan.start.qemu", "");
+            var cause = Cause.certain(Hazard.QEMU, "");
             return Stream.of(arrival.moves() ? cause.duringCopy() : cause);
         }
         var limit = arrival.instance().setting("limits.cpu");
-        var tooFew = Cause.possible("plan.start.cpu", limit);
+        var tooFew = Cause.possible(Hazard.CPU, limit);
         int threads = image.processorsOf(arrival.target());
         return threads > 0
                         && threads < needed(limit)

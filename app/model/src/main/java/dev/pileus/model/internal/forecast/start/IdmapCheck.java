@@ -23,7 +23,7 @@ record IdmapCheck(Residents residents) implements StartCheck {
                 .filter(other -> !arrival.isHome() && base(other.instance()) > 0)
                 .filter(other ->
                         base(own) < end(other.instance()) && base(other.instance()) < end(own))
-                .map(other -> Cause.certain("plan.taken.idmap", other.title()).inService());
+                .map(other -> Cause.certain(Hazard.IDMAP_TAKEN, other.title()).inService());
     }
 
     /// Returns 0 for an instance that is not isolated.

@@ -66,7 +66,7 @@ final class Neighbours {
                         .toList();
         boolean together =
                 leaving.size() == attached.size() && (targets.size() == 1 || attached.size() == 1);
-        var cause = Cause.possible(StartRisk.NEIGHBOURS, Cause.subject(bridge, source)).inService();
+        var cause = Cause.possible(Hazard.NEIGHBOURS, bridge, source).inService();
         return Stream.of(new StartRisk(cause, leaving, targets))
                 .filter(_ -> !leaving.isEmpty() && !together);
     }

@@ -23,12 +23,12 @@ record NetworkStatusCheck(ClusterImage image, Availability.Lookup availability, 
     private Stream<Cause> network(String target, String project, String name) {
         return switch (availability.ofNetwork(target, project, name)) {
             case AVAILABLE -> Stream.empty();
-            case MISSING -> Stream.of(Cause.certain("plan.start.networkParent", name));
-            case UNKNOWN -> Stream.of(Cause.unreadStatus(name));
+            case MISSING -> Stream.of(Cause.certain(Hazard.NETWORK_PARENT, name));
+            case UNKNOWN -> Stream.of(Cause.unread(Hazard.STATUS_UNREAD, name));
             case UNAVAILABLE -> {
                 // A restore first tries again to start the member's networks.
                 boolean retried = image.isInMaintenance(target);
-                var cause = Cause.certain("plan.start.network", name);
+                var cause = Cause.certain(Hazard.NETWORK, name);
                 yield Stream.of(retried ? cause.doubted() : cause);
             }
         };
@@ -43,11 +43,11 @@ record NetworkStatusCheck(ClusterImage image, Availability.Lookup availability, 
         }
         return switch (Availability.ofInterface(image, arrival.target(), name)) {
             case AVAILABLE -> Stream.empty();
-            case UNAVAILABLE, MISSING -> Stream.of(Cause.certain("plan.start.interface", name));
+            case UNAVAILABLE, MISSING -> Stream.of(Cause.certain(Hazard.INTERFACE, name));
             case UNKNOWN ->
                     arrival.isHome() || usage.includes(arrival.target(), name)
                             ? Stream.empty()
-                            : Stream.of(Cause.possible(HostDeviceCheck.UNSEEN, name));
+                            : Stream.of(Cause.possible(Hazard.HOST_DEVICE, name));
         };
     }
 }

@@ -59,17 +59,14 @@ final class PoolRoomCheck implements StartCheck {
         var pool = route.to().pool();
         var room = usage(route.to());
         if (room.isEmpty()) {
-            return usage(route.from()).stream()
-                    .map(_ -> Cause.unread("plan.start.roomUnread", pool));
+            return usage(route.from()).stream().map(_ -> Cause.unread(Hazard.ROOM_UNREAD, pool));
         }
         long free = room.get().total() - room.get().used() - reserved.getOrDefault(route.to(), 0L);
         return size(instance, route) < free
                 ? Stream.empty()
                 : Stream.of(
                         Cause.possible(
-                                measured(instance) > 0
-                                        ? "plan.start.room"
-                                        : "plan.start.roomEstimated",
+                                measured(instance) > 0 ? Hazard.ROOM : Hazard.ROOM_ESTIMATED,
                                 pool));
     }
 

@@ -26,8 +26,8 @@ record PoolStatusCheck(Availability.Lookup availability) implements StartCheck {
     private Stream<Cause> check(String target, String pool) {
         return switch (availability.ofPool(target, pool)) {
             case AVAILABLE -> Stream.empty();
-            case UNAVAILABLE, MISSING -> Stream.of(Cause.certain("plan.start.pool", pool));
-            case UNKNOWN -> Stream.of(Cause.unreadStatus(pool));
+            case UNAVAILABLE, MISSING -> Stream.of(Cause.certain(Hazard.POOL, pool));
+            case UNKNOWN -> Stream.of(Cause.unread(Hazard.STATUS_UNREAD, pool));
         };
     }
 }

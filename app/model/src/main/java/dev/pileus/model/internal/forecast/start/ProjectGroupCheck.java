@@ -35,6 +35,6 @@ record ProjectGroupCheck(ClusterImage image) implements StartCheck {
         var allowed = List.of(groups.split(" *, *", -1));
         return image.member(arrival.target()).stream()
                 .filter(one -> Collections.disjoint(one.member().groups(), allowed))
-                .map(_ -> Cause.certain("plan.start.projectGroups", groups).duringCopy());
+                .map(_ -> Cause.certain(Hazard.PROJECT_GROUPS, groups).duringCopy());
     }
 }

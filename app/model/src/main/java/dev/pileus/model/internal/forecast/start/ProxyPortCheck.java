@@ -26,7 +26,7 @@ record ProxyPortCheck(Residents residents) implements StartCheck {
         boolean nat = Flags.isOn(own.get("nat")) || Flags.isOn(taken.get("nat"));
         return ProxyListener.withNat(own)
                 .filter(one -> ProxyListener.withNat(taken).filter(one::conflictsWith).isPresent())
-                .map(one -> Cause.certain("plan.start.port", one.text()))
+                .map(one -> Cause.certain(Hazard.PORT, one.text()))
                 .map(cause -> nat ? cause.doubted().inService() : cause)
                 .stream();
     }

@@ -7,7 +7,6 @@ import dev.pileus.model.internal.state.ApartRules;
 import dev.pileus.model.internal.state.ApartRules.Rule;
 import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.internal.state.PlacementGroups;
-import dev.pileus.model.plan.Caution;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.Plan;
 import dev.pileus.model.plan.RestorePlan;
@@ -30,9 +29,7 @@ import java.util.stream.Stream;
 /// @param serving the replicas that run meanwhile. If the plan moves one first and awaits it, they
 ///   include those that stop after it
 public record ReplicaStops(Rule rule, List<InstanceKey> stopping, List<Instance> serving) {
-    private static final String UNASKED = "replicas.unasked";
-    private static final String LEFT_STOPPED = "replicas.leftStopped";
-    private static final String OUTAGE = "replicas.outage";
+
     private static final Set<UserImpact> UNINTERRUPTED =
             Set.of(UserImpact.STAYS_UP, UserImpact.LEFT_RUNNING);
 
@@ -45,13 +42,14 @@ public record ReplicaStops(Rule rule, List<InstanceKey> stopping, List<Instance>
     /// Returns an entry for each rule of which a plan stops a replica.
     ///
     /// @param away the other members that go down, whose replicas do not count as serving
-    public static List<ReplicaStops> of(ClusterImage image, Plan plan, Collection<String> away) {
+    public static List<ReplicaStops> of(
+            ClusterImage image, MaintenanceForecast<?> forecast, Collection<String> away) {
         var awaited =
-                ReplicaMove.in(plan).stream()
+                forecast.moves().stream()
                         .filter(ReplicaMove::awaited)
                         .map(ReplicaMove::instance)
                         .toList();
-        return of(image, stopped(plan), awaited, away);
+        return of(image, stopped(forecast.plan()), awaited, away);
     }
 
     private static List<ReplicaStops> of(
@@ -112,14 +110,15 @@ public record ReplicaStops(Rule rule, List<InstanceKey> stopping, List<Instance>
                 .isPresent();
     }
 
-    /// Returns a plan's cautions, preceded by one for each service that it may interrupt, and for
+    /// Returns a forecast's risks, preceded by one for each service that it may interrupt, and for
     /// each replica that an earlier evacuation may have left stopped.
-    public static List<Caution> cautions(ClusterImage image, Plan plan) {
+    public static List<StartRisk> risks(ClusterImage image, MaintenanceForecast<?> forecast) {
+        var member = forecast.plan().member();
         var outages =
-                of(image, plan, List.of()).stream()
-                        .flatMap(one -> one.outage(image, plan.member()).stream());
-        var risks = Stream.concat(outages, leftStopped(image, plan.member()));
-        return Stream.concat(risks.map(StartRisk::caution), plan.cautions().stream()).toList();
+                of(image, forecast, List.of()).stream()
+                        .flatMap(stops -> stops.outage(image, member).stream());
+        var risks = Stream.concat(outages, leftStopped(image, member));
+        return Stream.concat(risks, forecast.risks().stream()).toList();
     }
 
     /// Omits the replicas that the server has stopped, since a restore starts them or warns.
@@ -130,22 +129,16 @@ public record ReplicaStops(Rule rule, List<InstanceKey> stopping, List<Instance>
                 .filter(one -> !one.volatileKey(Instance.LAST_POWER).equals("RUNNING"))
                 .map(one ->
                         StartRisk.ofReplicas(
-                                LEFT_STOPPED,
+                                Hazard.REPLICAS_LEFT_STOPPED,
                                 member,
                                 List.of(InstanceKey.of(one)),
                                 List.of(one.location())));
     }
 
-    /// Returns whether a risk says that an earlier evacuation may have left a replica stopped.
-    public static boolean isLeftStopped(StartRisk risk) {
-        return risk.cause().textKey().equals(LEFT_STOPPED);
-    }
-
-    /// Returns a caution for each service that the restart of these instances may interrupt.
-    public static List<Remark> cautions(ClusterImage image, Set<InstanceKey> restarting) {
+    /// Returns a risk for each service that the restart of these instances may interrupt.
+    public static List<StartRisk> risks(ClusterImage image, Set<InstanceKey> restarting) {
         return of(image, restarting, List.of(), List.of()).stream()
                 .flatMap(one -> one.outage(image, "").stream())
-                .map(StartRisk::remark)
                 .toList();
     }
 
@@ -157,18 +150,16 @@ public record ReplicaStops(Rule rule, List<InstanceKey> stopping, List<Instance>
         return Observations.of(image)
                 .get(Unproven.class)
                 .filter(unproven -> unproven.replicas.containsAll(others))
-                .map(unproven -> unproven.asked ? "replicas.unproven" : UNASKED)
-                .map(key -> StartRisk.ofReplicas(key, rule.title(), stopping, List.of(member)));
-    }
-
-    /// Returns whether a risk says that a service is interrupted.
-    public static boolean isOutage(StartRisk risk) {
-        return risk.cause().textKey().equals(OUTAGE);
+                .map(unproven ->
+                        unproven.asked ? Hazard.REPLICAS_UNPROVEN : Hazard.REPLICAS_UNASKED)
+                .map(hazard ->
+                        StartRisk.ofReplicas(hazard, rule.title(), stopping, List.of(member)));
     }
 
     /// Returns whether a caution says only that the other replicas were not asked.
     public static boolean isUnasked(Remark caution) {
-        return caution.headline() instanceof Phrase.Keyed(var key, _) && key.equals(UNASKED);
+        return caution.headline() instanceof Phrase.Keyed(var key, _)
+                && key.equals(Hazard.REPLICAS_UNASKED.textKey());
     }
 
     /// Returns whether every running replica stops, at once or in turn.
@@ -179,7 +170,7 @@ public record ReplicaStops(Rule rule, List<InstanceKey> stopping, List<Instance>
     /// Returns the statement that every running replica stops.
     public StartRisk risk(String member) {
         return StartRisk.ofReplicas(
-                serving.isEmpty() ? OUTAGE : "replicas.together",
+                serving.isEmpty() ? Hazard.REPLICAS_OUTAGE : Hazard.REPLICAS_TOGETHER,
                 rule.title(),
                 stopping,
                 List.of(member));

@@ -22,6 +22,6 @@ record RestoreBackupCheck(ClusterImage image) implements StartCheck {
     public Stream<Cause> check(Arrival arrival) {
         return image.member(arrival.target()).stream()
                 .filter(one -> one.condition().inMaintenance() && arrival.moves())
-                .map(_ -> Cause.certain("plan.start.backups", "").duringCopy());
+                .map(_ -> Cause.certain(Hazard.BACKUPS, "").duringCopy());
     }
 }

@@ -1,32 +1,16 @@
 package dev.pileus.model.internal.forecast.start;
 
-import dev.pileus.api.Json;
-import dev.pileus.model.internal.state.ShutdownLimit;
-import dev.pileus.model.plan.Caution;
-import dev.pileus.model.plan.Doubt;
-import dev.pileus.model.plan.Plan;
 import dev.pileus.model.store.InstanceKey;
-import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
-import tools.jackson.core.JacksonException;
 
 /// A reason why instances will not, or may not, run or serve on their targets.
 ///
-/// The released [Caution] and [Doubt] cannot gain a case, so a plan holds each risk as a
-/// [Caution.Uncertain] with one [Doubt.Unread], whose reason is the risk in JSON.
-///
 /// @param targets the members on which the cause applies
 public record StartRisk(Cause cause, List<InstanceKey> instances, List<String> targets) {
-    /// The text key of the risk that instances on one bridge no longer reach each other.
-    public static final String NEIGHBOURS = "plan.outage.neighbours";
 
-    private static final String PREFIX = "Start at risk: ";
-    private static final String UNREAD_STATUS = "plan.start.statusUnread";
     private static final int NAMED = 6;
 
     public StartRisk {
@@ -57,119 +41,64 @@ public record StartRisk(Cause cause, List<InstanceKey> instances, List<String> t
 
     /// What a check has found. Holds no measured figure, so that a saved plan stays valid.
     ///
-    /// @param textKey of a message whose argument is the subject
-    /// @param subject the pool, network, device or key concerned; may be empty, or from
-    ///   [#subject(String...)]
-    public record Cause(Likelihood likelihood, Stage stage, String textKey, String subject) {
-        /// Joins the arguments of a message that has several.
-        static String subject(String... arguments) {
-            return String.join("\t", arguments);
+    /// @param arguments those of the hazard's text, beginning with the pool, network, address or
+    ///   device concerned
+    public record Cause(Likelihood likelihood, Stage stage, Hazard hazard, List<String> arguments) {
+        /// Returns the first argument.
+        public String subject() {
+            return arguments.getFirst();
         }
 
-        static Cause certain(String textKey, String subject) {
-            return new Cause(Likelihood.CERTAIN, Stage.START, textKey, subject);
+        static Cause certain(Hazard hazard, String... arguments) {
+            return new Cause(Likelihood.CERTAIN, Stage.START, hazard, List.of(arguments));
         }
 
-        static Cause possible(String textKey, String subject) {
-            return new Cause(Likelihood.POSSIBLE, Stage.START, textKey, subject);
+        static Cause possible(Hazard hazard, String... arguments) {
+            return new Cause(Likelihood.POSSIBLE, Stage.START, hazard, List.of(arguments));
         }
 
-        static Cause unread(String textKey, String subject) {
-            return new Cause(Likelihood.UNREAD, Stage.START, textKey, subject);
-        }
-
-        /// Returns the cause for a member that has a warning, or has failed to tell a status.
-        static Cause unreadStatus(String subject) {
-            return unread(UNREAD_STATUS, subject);
+        static Cause unread(Hazard hazard, String... arguments) {
+            return new Cause(Likelihood.UNREAD, Stage.START, hazard, List.of(arguments));
         }
 
         /// Returns whether something points to a fault, unlike figures that are merely not read
         /// yet.
         boolean suggestsFault() {
             return !isOutage()
-                    && (likelihood != Likelihood.UNREAD || textKey.equals(UNREAD_STATUS));
+                    && (likelihood != Likelihood.UNREAD || hazard == Hazard.STATUS_UNREAD);
         }
 
         /// Returns whether the harm follows a plan that succeeds.
-        boolean isOutage() {
+        public boolean isOutage() {
             return stage != Stage.COPY && stage != Stage.START;
         }
 
         Cause atNextStart() {
-            return new Cause(likelihood, Stage.NEXT_START, textKey, subject);
+            return new Cause(likelihood, Stage.NEXT_START, hazard, arguments);
         }
 
         Cause inService() {
-            return new Cause(likelihood, Stage.SERVICE, textKey, subject);
+            return new Cause(likelihood, Stage.SERVICE, hazard, arguments);
         }
 
         Cause duringCopy() {
-            return isOutage() ? this : new Cause(likelihood, Stage.COPY, textKey, subject);
+            return isOutage() ? this : new Cause(likelihood, Stage.COPY, hazard, arguments);
         }
 
         Cause doubted() {
             return likelihood == Likelihood.CERTAIN
-                    ? new Cause(Likelihood.POSSIBLE, stage, textKey, subject)
+                    ? new Cause(Likelihood.POSSIBLE, stage, hazard, arguments)
                     : this;
         }
     }
 
     /// Returns a statement about the replicas of a service.
-    ///
-    /// @param textKey of a headline with the instances, the members and the service; its key under
-    ///   `replicas.detail` has the service
     public static StartRisk ofReplicas(
-            String textKey, String service, List<InstanceKey> instances, List<String> members) {
+            Hazard hazard, String service, List<InstanceKey> instances, List<String> members) {
         return new StartRisk(
-                new Cause(Likelihood.POSSIBLE, Stage.REPLICAS, textKey, service),
+                new Cause(Likelihood.POSSIBLE, Stage.REPLICAS, hazard, List.of(service)),
                 instances,
                 members);
-    }
-
-    /// Returns the risks that a copy or a start of the plan fails.
-    public static List<StartRisk> in(Plan plan) {
-        return all(plan).filter(one -> !one.cause.isOutage()).toList();
-    }
-
-    /// Returns what breaks although the plan succeeds.
-    public static List<StartRisk> outagesIn(Plan plan) {
-        return all(plan).filter(one -> one.cause.isOutage()).toList();
-    }
-
-    private static Stream<StartRisk> all(Plan plan) {
-        return plan.cautions().stream().flatMap(one -> of(one).stream());
-    }
-
-    /// Returns the risk for which a caution stands; empty for any other caution.
-    public static Optional<StartRisk> of(Caution caution) {
-        return caution instanceof Caution.Uncertain(var doubts) && doubts.size() == 1
-                ? of(doubts.getFirst())
-                : Optional.empty();
-    }
-
-    /// Returns the risk for which a doubt stands; empty for any other doubt.
-    public static Optional<StartRisk> of(Doubt doubt) {
-        if (!(doubt instanceof Doubt.Unread(var part)) || !part.reason().startsWith(PREFIX)) {
-            return Optional.empty();
-        }
-        try {
-            return Optional.ofNullable(
-                    Json.mapper()
-                            .readValue(part.reason().substring(PREFIX.length()), StartRisk.class));
-        } catch (JacksonException serverText) {
-            return Optional.empty();
-        }
-    }
-
-    public Doubt doubt() {
-        return new Doubt.Unread(
-                new UnreadPart(
-                        UnreadPart.Part.INSTANCES,
-                        PREFIX + Json.mapper().writeValueAsString(this)));
-    }
-
-    public Caution caution() {
-        return new Caution.Uncertain(List.of(doubt()));
     }
 
     /// Returns whether a copy or a start is certain to fail.
@@ -177,15 +106,11 @@ public record StartRisk(Cause cause, List<InstanceKey> instances, List<String> t
         return cause.likelihood() == Likelihood.CERTAIN && !cause.isOutage();
     }
 
-    /// Returns whether the risk is only that a host's device cannot be seen through the API.
-    public boolean concernsUnseenDevice() {
-        return cause.textKey().equals(HostDeviceCheck.UNSEEN);
+    public Hazard hazard() {
+        return cause.hazard();
     }
 
     public Remark remark() {
-        if (cause.textKey().equals(ReplicaMove.SHUTDOWN)) {
-            return ShutdownLimit.remark(instances, Integer.parseInt(cause.subject()), true);
-        }
         var headline =
                 switch (cause.stage()) {
                     case COPY ->
@@ -195,7 +120,7 @@ public record StartRisk(Cause cause, List<InstanceKey> instances, List<String> t
                                     "plan.start.unread");
                     case START ->
                             worded("plan.start.fails", "plan.start.mayFail", "plan.start.unread");
-                    case REPLICAS -> cause.textKey();
+                    case REPLICAS -> hazard().textKey();
                     case NEXT_START -> "plan.outage.nextStart";
                     case SERVICE ->
                             worded(
@@ -209,14 +134,14 @@ public record StartRisk(Cause cause, List<InstanceKey> instances, List<String> t
         if (cause.stage() == Stage.REPLICAS) {
             var name = headline.substring(headline.indexOf('.') + 1);
             return new Remark(
-                    ReplicaMove.isNote(this) ? Tone.NEUTRAL : Tone.CAUTION,
+                    Tone.CAUTION,
                     Phrase.of(headline, names, members, cause.subject()),
                     Phrase.of("replicas.detail." + name, cause.subject()));
         }
         return new Remark(
                 isCertain() ? Tone.DANGER : Tone.CAUTION,
                 Phrase.of(headline, names, members),
-                Phrase.of(cause.textKey(), (Object[]) cause.subject().split("\t", -1)));
+                Phrase.of(hazard().textKey(), cause.arguments().toArray()));
     }
 
     private String worded(String certain, String possible, String unread) {

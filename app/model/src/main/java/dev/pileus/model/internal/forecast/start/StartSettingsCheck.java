@@ -38,7 +38,7 @@ record StartSettingsCheck(Server server) implements StartCheck {
                 && !Flags.isOn(instance.setting("security.nesting"))) {
             needed.add("security.nesting=true");
         }
-        return needed.stream().map(setting -> Cause.certain("plan.start.setting", setting));
+        return needed.stream().map(setting -> Cause.certain(Hazard.SETTING, setting));
     }
 
     private static boolean isOff(Instance instance, String key) {

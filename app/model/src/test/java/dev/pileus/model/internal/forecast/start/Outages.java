@@ -13,7 +13,7 @@ public final class Outages {
         return cautions.stream()
                 .anyMatch(one ->
                         one.detail() instanceof Phrase.Keyed(var key, var arguments)
-                                && key.equals(BridgeCheck.FORWARD)
+                                && key.equals(Hazard.FORWARD_STAYS.textKey())
                                 && arguments.getFirst().equals(listenAddress));
     }
 }

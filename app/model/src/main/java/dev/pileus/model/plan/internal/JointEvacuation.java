@@ -1,10 +1,12 @@
-package dev.pileus.model.internal.forecast.start;
+package dev.pileus.model.plan.internal;
 
 import dev.pileus.api.MemberStatus;
+import dev.pileus.model.internal.forecast.start.ArrivalMode;
+import dev.pileus.model.internal.forecast.start.StartForecast;
+import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.plan.Destination;
 import dev.pileus.model.plan.EligibleMembers;
 import dev.pileus.model.plan.EvacuationMode;
-import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import java.util.Collections;
@@ -26,7 +28,8 @@ public final class JointEvacuation {
                         .filter(name -> !leaving.contains(name))
                         .toList();
         for (var member : leaving) {
-            for (var one : EvacuationPlan.of(image, member, mode).instances()) {
+            for (var one :
+                    Forecaster.INSTANCE.evacuation(image, member, mode, "").plan().instances()) {
                 var instance = image.instance(one.key()).orElseThrow();
                 var predicted = one.destination().targets();
                 boolean holds =
