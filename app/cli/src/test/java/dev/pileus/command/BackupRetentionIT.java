@@ -81,9 +81,7 @@ class BackupRetentionIT {
         assertThat(connected("check")).contains("BACKUPS", "is incomplete");
         var file = home.resolve("plan.json").toString();
         assertThat(connected("plan", "remove", "m3", "-o", file))
-                .contains(
-                        "holds default/late.",
-                        "Last backup of default/web, default/" + pool + "/data@m3");
+                .contains("holds late.", "Last backup of web, " + pool + "/data · m3");
         var later =
                 InProcessCommand.in(home.resolve("pileus"))
                         .with(Clock.offset(Clock.systemUTC(), Duration.ofDays(3)))

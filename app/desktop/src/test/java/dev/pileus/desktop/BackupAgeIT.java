@@ -100,8 +100,8 @@ class BackupAgeIT {
                             List.of(
                                     new Entity.Instance("default", "web"),
                                     new Entity.Instance("default", "db"))));
-            window.awaitSaid("Last backup of default/web: 3 days ago");
-            window.awaitSaid("No backup known on this computer holds default/db.");
+            window.awaitSaid("Last backup of web: 3 days ago");
+            window.awaitSaid("No backup known on this computer holds db.");
             window.assertNothingCut("#backups");
             window.photographInAllLooks("backup-age");
             assertNamesWhatIsDestroyed(window.image());

@@ -119,7 +119,7 @@ class BackupJourneyIT {
 
     private static void restoresADeletedInstance(LiveConsole window, RealCluster cluster) {
         window.act("instance.delete", WEB);
-        window.awaitSaid("Last backup of default/web");
+        window.awaitSaid("Last backup of web");
         runPlan(window, "web");
         awaitInstances(window, 1);
         window.type("#backup-filter", "web");

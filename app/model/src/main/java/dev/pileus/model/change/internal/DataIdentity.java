@@ -55,7 +55,15 @@ public record DataIdentity(Kind kind, String name, String origin) {
 
     /// Lists the first few names, and counts the rest.
     public static Phrase names(List<DataIdentity> all) {
-        return Phrase.firstOf(all.stream().map(DataIdentity::name).toList(), 3, ", ");
+        return Phrase.firstOf(all.stream().map(DataIdentity::title).toList(), 3, ", ");
+    }
+
+    /// Returns the name for users, such as `web (team)` or `fast/data · node1`.
+    public String title() {
+        var parts = name.split("/", 2);
+        return parts.length == 1
+                ? name
+                : new InstanceKey(parts[0], parts[1].replaceFirst("@([^@]*)$", " · $1")).title();
     }
 
     /// Returns an empty text if the server reports neither value: LXD 5.0 for volumes, and older

@@ -417,10 +417,9 @@ class BackupJournalTest {
         record(write(folder, 72, "web:1", "db"), true);
         record(write(folder, 3, "web:1"), true);
 
-        assertThat(age("web:1")).startsWith("Last backup of default/web: 3 h");
+        assertThat(age("web:1")).startsWith("Last backup of web: 3 h");
         assertThat(age("web:1", "db")).startsWith("Oldest").contains("3 days ago");
-        assertThat(age("web:2", "db"))
-                .startsWith("No backup known on this computer holds default/web.");
+        assertThat(age("web:2", "db")).startsWith("No backup known on this computer holds web.");
     }
 
     @ParameterizedTest

@@ -38,7 +38,7 @@ class GoodCopiesTest {
         scenario.backUp(PAUSED, "db");
         scenario.backUp(RUNNING, "db");
         assertThat(scenario.prune(1))
-                .containsExactly("last", "newest copy of default/db that shows one moment", "");
+                .containsExactly("last", "newest copy of db that shows one moment", "");
 
         scenario.backUp(PAUSED, "db");
         assertThat(scenario.prune(1)).containsExactly("last", "", "");
@@ -52,8 +52,7 @@ class GoodCopiesTest {
 
         assertThat(scenario.prune(1))
                 .containsExactly(
-                        "last, but it failed its test",
-                        "newest copy of default/app that passed its test")
+                        "last, but it failed its test", "newest copy of app that passed its test")
                 .isEqualTo(scenario.prune(1));
         assertThat(good.store().read(good.id()).items())
                 .map(BackupItem::name)
@@ -78,12 +77,11 @@ class GoodCopiesTest {
         assertThat(scenario.prune(1))
                 .containsExactly(
                         "last, but it failed its test",
-                        "newest copy of default/db that has not failed its test");
+                        "newest copy of db that has not failed its test");
 
         scenario.backUp(RUNNING, "db");
         assertThat(scenario.prune(1))
-                .endsWith(
-                        "newest copy of default/db that shows one moment and has not failed its test");
+                .endsWith("newest copy of db that shows one moment and has not failed its test");
     }
 
     @Test
@@ -98,7 +96,7 @@ class GoodCopiesTest {
                         Verdict.STARTED)) {
             scenario.test(corrupt, "db", verdict);
             assertThat(scenario.prune(1))
-                    .endsWith("newest copy of default/db that has not failed its test");
+                    .endsWith("newest copy of db that has not failed its test");
         }
         scenario.test(corrupt, "db", Verdict.PASSED);
         assertThat(scenario.prune(1)).containsExactly("last", "");
@@ -109,7 +107,7 @@ class GoodCopiesTest {
         scenario.test(scenario.backUp(PAUSED, "db"), "db", Verdict.CHECK_UNFINISHED);
         scenario.test(scenario.backUp(PAUSED, "db"), "db", Verdict.NOT_RUNNING);
 
-        assertThat(scenario.prune(1)).endsWith("newest copy of default/db that ran in its test");
+        assertThat(scenario.prune(1)).endsWith("newest copy of db that ran in its test");
     }
 
     @Test
@@ -122,9 +120,7 @@ class GoodCopiesTest {
 
         assertThat(scenario.prune(1))
                 .containsExactly(
-                        "last",
-                        "not counted: Damaged",
-                        "newest copy of default/db that passed its test");
+                        "last", "not counted: Damaged", "newest copy of db that passed its test");
     }
 
     @Test

@@ -55,7 +55,7 @@ class ResticLastCopyIT extends LastCopyProperty {
                 here.backUp(Capture.Method.PAUSED, "db", "web"), "db", ProofResult.Verdict.PASSED);
         var newer = here.backUp(Capture.Method.PAUSED, "db", "web");
         assertThat(there.prune(1))
-                .containsExactly("last", "newest copy of default/db that passed its test")
+                .containsExactly("last", "newest copy of db that passed its test")
                 .isEqualTo(there.prune(1));
 
         here.test(newer, "db", ProofResult.Verdict.PASSED);

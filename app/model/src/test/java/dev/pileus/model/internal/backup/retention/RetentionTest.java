@@ -95,7 +95,7 @@ class RetentionTest {
         assertThat(keepOne().decide((_, _) -> {}))
                 .map(one -> ENGLISH.text(one.why()))
                 .containsExactly(
-                        "not counted: dated in the future", "last", "", "last copy of default/web");
+                        "not counted: dated in the future", "last", "", "last copy of web");
         assertThat(Path.of(superseded.location())).exists();
         assertThat(prune()).contains("Deleted 1 backup, and kept 3.", "1 backup is kept only for");
         assertThat(folder).isDirectoryNotContaining("glob:**/" + superseded.id() + "*");
