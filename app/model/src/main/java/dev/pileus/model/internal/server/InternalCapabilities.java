@@ -138,6 +138,12 @@ public record InternalCapabilities(Server server) {
         return server.product() == Product.LXD;
     }
 
+    /// Returns whether a storage driver may be unable to restore any snapshot but the newest.
+    public boolean restoresNewestOnly(String driver) {
+        return server.product() != Product.PILEUS
+                && driver.matches("zfs|truenas|linstor|lvmcluster");
+    }
+
     public boolean hasCsm() {
         return server.has("security_csm");
     }

@@ -7,6 +7,7 @@ import dev.pileus.model.internal.maintenance.DisplacedInstances;
 import dev.pileus.model.internal.maintenance.ReplicaReadiness;
 import dev.pileus.model.internal.planning.Need;
 import dev.pileus.model.internal.planning.Sources;
+import dev.pileus.model.internal.snapshots.LaterSnapshots;
 import dev.pileus.model.members.CephRemovalPlan;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.request.AccessRequest;
@@ -30,6 +31,7 @@ import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.PemCertificates;
 import java.io.IOException;
 import java.security.cert.CertificateException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -45,6 +47,12 @@ final class Needs {
     private Needs() {}
 
     static List<Need<?>> of(ChangeRequest request, ClusterImage image) {
+        var needs = new ArrayList<>(ofKind(request, image));
+        LaterSnapshots.of(request, image).ifPresent(needs::add);
+        return needs;
+    }
+
+    private static List<Need<?>> ofKind(ChangeRequest request, ClusterImage image) {
         return switch (request) {
             case VolumeRequest.Create _ -> List.of();
             case VolumeRequest _, ScheduleRequest _ -> volumes(request.subject());

@@ -8,6 +8,7 @@ import dev.pileus.model.internal.planning.Need;
 import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Planner;
+import dev.pileus.model.internal.snapshots.RollbackPlan;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.DefinitionChange;
 import dev.pileus.model.request.InstanceRequest;
@@ -103,7 +104,7 @@ public final class Requests {
                 boolean stops =
                         known instanceof MemberRequest || known instanceof InstanceRequest.Move;
                 var image = stops ? ReplicaReadiness.inform(facts) : facts.image();
-                return Drafts.of(known, isReviewed, image, context);
+                return RollbackPlan.of(known, Drafts.of(known, isReviewed, image, context), facts);
             }
             return isOwnPlan()
                     ? request.plan(facts.image(), context)

@@ -34,7 +34,7 @@ public record PoolMove(String pool, MoveLosses losses) implements DiskOperation 
                 .toList();
     }
 
-    private static String rootPool(Instance instance) {
+    public static String rootPool(Instance instance) {
         return instance.expandedDevices().values().stream()
                 .filter(DeviceFilters::isRoot)
                 .map(root -> root.getOrDefault("pool", ""))
