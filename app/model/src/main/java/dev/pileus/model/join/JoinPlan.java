@@ -7,6 +7,9 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.connections.Connector;
+import dev.pileus.model.internal.effect.Affected;
+import dev.pileus.model.internal.effect.Affecting;
+import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.stored.StoredObjects;
@@ -27,7 +30,7 @@ import java.util.function.Consumer;
 ///
 /// @param name the name of the new member
 record JoinPlan(String key, String name, Task task, List<Remark> obstacles, boolean isDestructive)
-        implements StepPlan {
+        implements StepPlan, Affecting {
     /// Plans to issue a join token and to store the new member's failure domain and groups. An
     /// older token for the same name becomes invalid.
     static JoinPlan invite(
@@ -87,6 +90,14 @@ record JoinPlan(String key, String name, Task task, List<Remark> obstacles, bool
         }
         return image.member(name).isPresent()
                 ? List.of(Remark.danger("join.name.taken", name))
+                : List.of();
+    }
+
+    @Override
+    public List<Effect> effects(ClusterImage image) {
+        var server = Affected.Type.MEMBER.named(name);
+        return isDestructive
+                ? List.of(Effect.of(Effect.Kind.DATA_LOST, server, "join.effect.cleared"))
                 : List.of();
     }
 

@@ -11,6 +11,7 @@ import dev.pileus.api.Profile;
 import dev.pileus.api.Profile.ProfileUpdate;
 import dev.pileus.api.Project;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.internal.briefing.Briefings;
 import dev.pileus.model.internal.edits.ResourceRequest;
 import dev.pileus.model.internal.network.acl.AclRule;
 import dev.pileus.model.internal.network.acl.AclTarget;
@@ -117,6 +118,14 @@ class AclPlanTest {
         var plan = edit(ingress, "allow");
         assertThat(row(plan, "web")).startsWith(effect).endsWith("incoming connections on eth0");
         assertThat(plan.cautions()).hasSize(effect.startsWith("will have") ? 0 : 1);
+    }
+
+    @Test
+    void anOutageIsCertainOnlyIfAllTrafficIsCut() {
+        assertThat(Briefings.effects(edit("", ""), image()).getFirst())
+                .matches("DOWN .*web (is|are) disrupted .*cut off from all traffic.*");
+        var narrowed = edit("allow protocol=tcp destination_port=80-442", "allow");
+        assertThat(Briefings.effects(narrowed, image()).getFirst()).contains("may be disrupted");
     }
 
     @Test

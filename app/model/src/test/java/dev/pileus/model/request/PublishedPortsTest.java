@@ -9,6 +9,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.actions.Script;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.internal.briefing.Briefings;
 import dev.pileus.model.internal.edits.ResourceRequest;
 import dev.pileus.model.internal.network.ForwardKind;
 import dev.pileus.model.internal.network.JsonFields;
@@ -303,6 +304,33 @@ class PublishedPortsTest {
         ObjectNode json = Json.mapper().valueToTree(value);
         change.accept(json);
         return Json.mapper().treeToValue(json, type);
+    }
+
+    @Test
+    void aPortGoesDownOnlyIfNoRouteServesItAfterwards() throws Exception {
+        var other = ports(WEB + " listen_port=9999");
+        try (var script = script();
+                var client = script.client()) {
+            var image = image(client);
+            var wider =
+                    KIND.writable(KIND.find(FORWARD, image).orElseThrow())
+                            .with(JsonFields.parse(WEB + " listen_port=9999"));
+
+            assertThat(
+                            Briefings.effects(
+                                            plan(new ResourceRequest.Delete(List.of(FORWARD))),
+                                            image)
+                                    .getFirst())
+                    .matches("DOWN .*192.0.2.130:8080.* answering");
+            assertThat(
+                            Briefings.effects(
+                                            plan(new ResourceRequest.Edit(FORWARD, other, "")),
+                                            image)
+                                    .getFirst())
+                    .matches("DOWN .*192.0.2.130:8080.* answering");
+            assertThat(Briefings.effects(plan(new ResourceRequest.Edit(FORWARD, wider, "")), image))
+                    .isEmpty();
+        }
     }
 
     private static ForwardKind.Update ports(String line) {

@@ -35,6 +35,8 @@ public final class PlanBriefings {
             var lines = ShownRemarks.of(obstacles, messages).stream().map(Briefing.Line::of);
             return briefing.under(Tone.DANGER, Phrase.of("effect.blocked"), lines.toList());
         }
-        return briefing;
+        return plan.isDestructive() && effects.isEmpty()
+                ? briefing.under(Tone.DANGER, Phrase.of("effect.undeclared"), List.of())
+                : briefing;
     }
 }

@@ -1,11 +1,30 @@
 package dev.pileus.model.internal.briefing;
 
+import dev.pileus.model.access.ClientRevocation;
+import dev.pileus.model.certificates.CertificateChange;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.definitions.DefinitionDeletion;
+import dev.pileus.model.definitions.DefinitionPlan;
+import dev.pileus.model.definitions.VolumeBatch;
+import dev.pileus.model.definitions.VolumeChange;
+import dev.pileus.model.exports.ExportPlan;
+import dev.pileus.model.instances.InstanceDeletion;
+import dev.pileus.model.instances.InstanceEdit;
+import dev.pileus.model.instances.PowerChange;
+import dev.pileus.model.internal.definitions.ResourceDeletion;
+import dev.pileus.model.internal.edits.SharedEdit;
+import dev.pileus.model.internal.effect.Affected;
+import dev.pileus.model.internal.effect.Affected.Type;
 import dev.pileus.model.internal.effect.Affecting;
 import dev.pileus.model.internal.effect.Effect;
+import dev.pileus.model.internal.effect.Effect.Kind;
 import dev.pileus.model.internal.effect.PlanWrapper;
+import dev.pileus.model.internal.snapshots.RollbackPlan;
+import dev.pileus.model.members.GroupEdit;
+import dev.pileus.model.members.MemberRemoval;
 import dev.pileus.model.planfile.ReopenedPlan;
+import dev.pileus.model.repair.RaftNodeRemoval;
 import dev.pileus.model.store.ClusterImage;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +50,34 @@ public final class PlanEffects {
         return switch (part) {
             case Affecting affecting -> affecting.effects(image);
             case ReopenedPlan reopened -> of(reopened.current(), image);
+            case PowerChange plan -> InstanceEffects.of(plan);
+            case InstanceDeletion plan -> InstanceEffects.of(plan);
+            case InstanceEdit plan -> InstanceEffects.of(plan, image);
+            case RollbackPlan plan -> InstanceEffects.of(plan);
+            case VolumeChange plan -> InstanceEffects.of(plan, image);
+            case VolumeBatch plan ->
+                    plan.changes().stream().flatMap(change -> own(change, image).stream()).toList();
+            case MemberRemoval plan -> ClusterEffects.of(plan, image);
+            case DefinitionDeletion plan -> ClusterEffects.ofDeletion(plan.users().keySet(), image);
+            case ResourceDeletion plan -> ClusterEffects.ofDeletion(plan.users().keySet(), image);
+            case GroupEdit plan when plan.isDestructive() ->
+                    List.of(
+                            Effect.of(
+                                    Kind.NOTE,
+                                    Type.DEFINITION.named(plan.before().orElseThrow().name()),
+                                    "effect.deleted"));
+            case SharedEdit plan -> ClusterEffects.of(plan, image);
+            case CertificateChange plan -> ClusterEffects.of(plan, image);
+            case ClientRevocation plan -> ClusterEffects.of(plan);
+            case DefinitionPlan plan ->
+                    plan.wanted().wiped().stream()
+                            .map(Type.DISK::named)
+                            .map(disk -> Effect.of(Kind.DATA_LOST, disk, "effect.erased"))
+                            .toList();
+            case ExportPlan plan when plan.replaces() ->
+                    List.of(Effect.overwritten(Type.FILE.named(plan.file().toString())));
+            case RaftNodeRemoval _ ->
+                    List.of(Effect.of(Kind.DATA_CHANGED, Affected.DATABASE, "repair.effect.node"));
             default -> List.of();
         };
     }

@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.edits;
 
+import dev.pileus.api.StatusCode;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
@@ -9,6 +10,8 @@ import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.internal.effect.Affected;
+import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.resource.Editable;
 import dev.pileus.model.internal.resource.FieldChange;
 import dev.pileus.model.internal.resource.KindReview;
@@ -297,24 +300,46 @@ public record SharedEdit(
                 .anyMatch(change -> !change.is(SharedConfig.Section.DESCRIPTION));
     }
 
+    /// Returns an effect for each disrupted instance that is not known to be stopped.
+    public List<Effect> disruptions(ClusterImage image) {
+        var effects = new ArrayList<Effect>();
+        for (var entry : disrupted().entrySet()) {
+            var caution = caution(entry.getKey(), entry.getValue());
+            entry.getValue().stream()
+                    .flatMap(key -> image.instance(key).stream())
+                    .filter(instance -> instance.statusCode() != StatusCode.STOPPED)
+                    .map(instance -> Affected.of(InstanceKey.of(instance)))
+                    .map(subject -> Effect.of(Effect.Kind.DOWN, subject, "effect.disrupted"))
+                    .map(effect -> effect.certainIf(entry.getKey().cutsOff()))
+                    .map(effect -> effect.because(caution.headline()).withGrounds(List.of(caution)))
+                    .forEach(effects::add);
+        }
+        return effects;
+    }
+
+    private Map<Impact, List<InstanceKey>> disrupted() {
+        var disrupted = new LinkedHashMap<Impact, List<InstanceKey>>();
+        for (var user : users) {
+            for (var impact : user.impacts()) {
+                if (impact.disrupts()) {
+                    disrupted.computeIfAbsent(impact, _ -> new ArrayList<>()).add(user.instance());
+                }
+            }
+        }
+        return disrupted;
+    }
+
+    private static Remark caution(Impact impact, List<InstanceKey> instances) {
+        return new Remark(
+                Tone.CAUTION,
+                Phrase.of("config.shared.disrupts", instances.size(), impact.text()),
+                Phrase.firstOf(instances.stream().map(InstanceKey::title).toList(), NAMED, ", "));
+    }
+
     @Override
     public List<Remark> cautions() {
-        var disrupted = new LinkedHashMap<Impact, List<String>>();
-        for (var user : users) {
-            user.impacts().stream()
-                    .filter(Impact::disrupts)
-                    .forEach(impact ->
-                            disrupted
-                                    .computeIfAbsent(impact, _ -> new ArrayList<>())
-                                    .add(user.instance().title()));
-        }
         var cautions = new ArrayList<>(review.cautions());
-        disrupted.forEach((impact, names) ->
-                cautions.add(
-                        new Remark(
-                                Tone.CAUTION,
-                                Phrase.of("config.shared.disrupts", names.size(), impact.text()),
-                                Phrase.firstOf(names, NAMED, ", "))));
+        disrupted().forEach((impact, instances) -> cautions.add(caution(impact, instances)));
         if (!doubts.isEmpty() && isNoticed()) {
             cautions.add(
                     new Remark(

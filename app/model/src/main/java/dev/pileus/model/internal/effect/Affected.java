@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.effect;
 
+import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.store.InstanceKey;
 
 /// The subject of an [Effect].
@@ -16,6 +17,7 @@ public record Affected(Type type, String name) {
         IMAGE,
         POOL,
         DISK,
+        FILE,
         PORT,
         NETWORK,
         SERVICE,
@@ -23,12 +25,27 @@ public record Affected(Type type, String name) {
         MEMBER,
         DATABASE,
         /// A profile, a project, or another set of settings.
-        DEFINITION
+        DEFINITION;
+
+        public Affected named(String name) {
+            return new Affected(this, name);
+        }
     }
 
     public static final Affected DATABASE = new Affected(Type.DATABASE, "");
 
     public static Affected of(InstanceKey instance) {
         return new Affected(Type.INSTANCE, instance.title());
+    }
+
+    public static Affected of(DataIdentity data) {
+        var type =
+                switch (data.kind()) {
+                    case INSTANCE -> Type.INSTANCE;
+                    case VOLUME -> Type.VOLUME;
+                    case POOL -> Type.POOL;
+                    case PROJECT -> Type.DEFINITION;
+                };
+        return new Affected(type, data.title());
     }
 }

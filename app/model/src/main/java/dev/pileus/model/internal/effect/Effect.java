@@ -70,6 +70,10 @@ public record Effect(
         return of(Kind.DATA_LOST, subject, "effect.deleted");
     }
 
+    public static Effect overwritten(Affected subject) {
+        return of(Kind.DATA_LOST, subject, "effect.overwritten");
+    }
+
     public static Effect stopped(Affected subject) {
         return of(Kind.DOWN, subject, "effect.stopped");
     }

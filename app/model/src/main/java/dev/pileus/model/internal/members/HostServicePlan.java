@@ -4,10 +4,14 @@ import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.internal.DataIdentity;
+import dev.pileus.model.internal.effect.Affected;
+import dev.pileus.model.internal.effect.Affecting;
+import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.effect.PlanWrapper;
 import dev.pileus.model.services.internal.HostService;
 import dev.pileus.model.services.internal.HostServices;
 import dev.pileus.model.services.internal.ServiceAnswer;
+import dev.pileus.model.services.internal.UplinkGateways;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -23,13 +27,15 @@ import java.util.stream.Stream;
 ///
 /// @param warnings shown before the plan runs, and again once it has
 /// @param outage the statement to confirm if the plan itself cuts networks off
-public record HostServicePlan(PlannedChange draft, List<Remark> warnings, Optional<Phrase> outage)
-        implements PlannedChange, PlanWrapper {
+public record HostServicePlan(
+        PlannedChange draft, List<Remark> warnings, Optional<Phrase> outage, List<Effect> cutOff)
+        implements PlannedChange, PlanWrapper, Affecting {
     public static PlannedChange evacuation(PlannedChange draft, ClusterImage image, String member) {
         var answers = HostServices.forReboot(image, List.of(member));
         answers.values().removeIf(ServiceAnswer::isYes);
         return of(
                 draft,
+                cutOff(Effect.Kind.DOWN_UNTIL_RESTORE, image, member),
                 answers,
                 one ->
                         new Remark(
@@ -48,6 +54,7 @@ public record HostServicePlan(PlannedChange draft, List<Remark> warnings, Option
                                         || !one.getKey().needsAsking(image, member)));
         return of(
                 draft,
+                cutOff(Effect.Kind.DOWN, image, member),
                 answers,
                 one ->
                         new Remark(
@@ -56,8 +63,16 @@ public record HostServicePlan(PlannedChange draft, List<Remark> warnings, Option
                                 Phrase.of("services.plan.stays", member)));
     }
 
+    private static List<Effect> cutOff(Effect.Kind kind, ClusterImage image, String member) {
+        return UplinkGateways.cutOff(image, List.of(member)).stream()
+                .map(Affected.Type.NETWORK::named)
+                .map(network -> Effect.of(kind, network, "services.plan.cutOff"))
+                .toList();
+    }
+
     private static PlannedChange of(
             PlannedChange draft,
+            List<Effect> cutOff,
             Map<HostService, ServiceAnswer> answers,
             Function<ServiceAnswer, Remark> warning) {
         // The drafts speak of the Ceph that Pileus has set up.
@@ -66,14 +81,20 @@ public record HostServicePlan(PlannedChange draft, List<Remark> warnings, Option
             return draft;
         }
         var gateways = Optional.ofNullable(answers.remove(HostServices.OVN_GATEWAYS));
-        var warnings =
-                Stream.concat(
-                        gateways.map(one -> new Remark(one.tone(), one.ground())).stream(),
-                        answers.values().stream().map(warning));
+        var grounds =
+                gateways.map(answer -> new Remark(answer.tone(), answer.ground())).stream()
+                        .toList();
+        var warnings = Stream.concat(grounds.stream(), answers.values().stream().map(warning));
         return new HostServicePlan(
                 draft,
                 warnings.toList(),
-                gateways.filter(ServiceAnswer::isNo).map(_ -> Phrase.of("services.plan.outage")));
+                gateways.filter(ServiceAnswer::isNo).map(_ -> Phrase.of("services.plan.outage")),
+                cutOff.stream().map(effect -> effect.withGrounds(grounds)).toList());
+    }
+
+    @Override
+    public List<Effect> effects(ClusterImage image) {
+        return cutOff;
     }
 
     @Override

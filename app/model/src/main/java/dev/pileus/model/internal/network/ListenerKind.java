@@ -2,11 +2,13 @@ package dev.pileus.model.internal.network;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.Network;
+import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.network.acl.AttachedNic;
 import dev.pileus.model.internal.resource.FieldChange;
 import dev.pileus.model.internal.resource.KindReview;
 import dev.pileus.model.internal.resource.SharedKind.Impact;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +32,20 @@ public interface ListenerKind<S extends NetworkItem.Id, U extends Record>
         return "listen_address";
     }
 
-    private List<PortRoute> listedRoutes(S id, ClusterImage image) {
+    default List<PortRoute> routesAfter(Subject id, List<FieldChange> changes, ClusterImage image) {
+        return find(id, image)
+                .map(item -> routes(subject(item), fromFields(fields(item).with(changes))))
+                .orElse(List.of());
+    }
+
+    /// Returns an effect for each listed route that has ports which the new routes lack.
+    default List<Effect> closedPorts(Subject id, List<PortRoute> after, ClusterImage image) {
+        return listedRoutes(id, image).stream()
+                .flatMap(route -> route.closure(after).stream())
+                .toList();
+    }
+
+    private List<PortRoute> listedRoutes(Subject id, ClusterImage image) {
         return find(id, image).map(this::routes).orElse(List.of());
     }
 

@@ -2,11 +2,15 @@ package dev.pileus.model.internal.network;
 
 import dev.pileus.api.Network;
 import dev.pileus.base.internal.IpLiterals;
+import dev.pileus.model.internal.effect.Affected;
+import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.network.acl.AttachedNic;
+import dev.pileus.model.internal.network.acl.PortAccess;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -55,13 +59,30 @@ public record PortRoute(NetworkItem.Id owner, String protocol, String ports, Lis
 
     /// Returns a text such as `192.0.2.1:53/udp`.
     public Phrase publishedAt() {
+        return owner.withMember(address());
+    }
+
+    private String address() {
         var host = owner.name().contains(":") ? "[" + owner.name() + "]" : owner.name();
-        return owner.withMember(
-                host
-                        + ":"
-                        + (isDefault()
-                                ? "*"
-                                : protocol.equals("tcp") ? ports : ports + "/" + protocol));
+        return host
+                + ":"
+                + (isDefault() ? "*" : protocol.equals("tcp") ? ports : ports + "/" + protocol);
+    }
+
+    /// Returns the outage if the new routes lack some of these ports. It is certain if they lack
+    /// all, and have no default target.
+    Optional<Effect> closure(List<PortRoute> after) {
+        var closed = PortAccess.ports(ports);
+        after.stream()
+                .filter(route -> route.protocol.equals(protocol) && !route.targets.isEmpty())
+                .forEach(route -> closed.andNot(PortAccess.ports(route.ports)));
+        boolean caught = after.stream().anyMatch(PortRoute::isDefault);
+        if (targets.isEmpty() || (isDefault() ? caught : closed.isEmpty())) {
+            return Optional.empty();
+        }
+        var outage =
+                Effect.of(Effect.Kind.DOWN, Affected.Type.PORT.named(address()), "effect.silent");
+        return Optional.of(outage.certainIf(!caught && closed.equals(PortAccess.ports(ports))));
     }
 
     /// Returns a text such as `web-1, web-2 · port 8443`.

@@ -77,7 +77,12 @@ public interface SharedKind<S extends Subject, T, U extends Record>
     ///
     /// @param text completes a sentence that begins with the instance, such as "loses disk data"
     /// @param disrupts whether the instance loses a device, network or disk, or may do so
-    record Impact(Phrase text, boolean disrupts) {
+    /// @param cutsOff whether the instance is certain to lose all traffic in some direction
+    record Impact(Phrase text, boolean disrupts, boolean cutsOff) {
+        public Impact(Phrase text, boolean disrupts) {
+            this(text, disrupts, false);
+        }
+
         static final Impact CHANGED = new Impact(Phrase.of("config.impact.changed"), false);
 
         /// Returns the impact of changed keys, of which each disrupts unless it is known not to.

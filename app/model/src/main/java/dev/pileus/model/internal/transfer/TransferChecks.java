@@ -5,6 +5,8 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.model.internal.backup.restore.ImportLimits;
 import dev.pileus.model.internal.backup.restore.TargetCheck;
+import dev.pileus.model.internal.effect.Affected.Type;
+import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.instances.copies.DeviceFilters;
 import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.internal.state.ShutdownLimit;
@@ -33,6 +35,7 @@ final class TransferChecks {
     private final List<Remark> obstacles = new ArrayList<>();
     private final List<Remark> cautions = new ArrayList<>();
     private final List<Phrase> losses = new ArrayList<>();
+    private final List<Effect> effects = new ArrayList<>();
 
     TransferChecks(TransferSurvey survey, ClusterImage source) {
         this.survey = survey;
@@ -61,7 +64,8 @@ final class TransferChecks {
                 survey,
                 obstacles.stream().distinct().toList(),
                 cautions.stream().distinct().toList(),
-                losses);
+                losses,
+                List.copyOf(effects));
     }
 
     private void checkConnections() {
@@ -118,7 +122,9 @@ final class TransferChecks {
                     "transfer.move.protected",
                     title,
                     "security.protection.start");
-            cautions.add(Remark.caution("copies.stops", title));
+            warn(
+                    Effect.restarts(Type.INSTANCE.named(title)),
+                    Remark.caution("copies.stops", title));
             cautions.addAll(ShutdownLimit.remarks(List.of(ShutdownLimit.forDiskWork(instance))));
         }
         losses.add(
@@ -126,6 +132,11 @@ final class TransferChecks {
                         survey.deletes() ? "transfer.move.consent" : "transfer.keep.consent",
                         title));
         warnOfAny(survey.original().backups(), "copies.backups");
+        effects.add(
+                Effect.of(Effect.Kind.NOTE, Type.INSTANCE.named(title), "transfer.effect.moves"));
+        if (survey.deletes()) {
+            deletes(Type.BACKUP, title, survey.original().backups());
+        }
         checkVolumes();
     }
 
@@ -154,6 +165,7 @@ final class TransferChecks {
         if (names == null) {
             cautions.add(Remark.caution("transfer.volume.backups.unread", volume));
         } else if (!names.isEmpty()) {
+            deletes(Type.BACKUP, volume, names);
             cautions.add(
                     Remark.caution("transfer.volume.backups", volume, String.join(", ", names)));
         }
@@ -194,13 +206,20 @@ final class TransferChecks {
                         && survey.targetRules().dropsVolatileKeys(lowLevel),
                 "transfer.refresh.limits",
                 lowLevel);
-        cautions.add(Remark.caution("transfer.refresh.overwrites", title));
+        var kind =
+                isCopy && !CopyMarker.wasStarted(instance, copy)
+                        ? Effect.Kind.DATA_CHANGED
+                        : Effect.Kind.DATA_LOST;
+        warn(
+                Effect.of(kind, Type.INSTANCE.named(title), "effect.overwritten"),
+                Remark.caution("transfer.refresh.overwrites", title));
         if (!isCopy) {
             askForOriginal(earlier);
             return;
         }
         var deleted = earlier.snapshotsMissingIn(survey.original());
         warnOfAny(deleted, "transfer.refresh.snapshots");
+        deletes(Type.SNAPSHOT, title, deleted);
         if (CopyMarker.wasStarted(instance, copy)) {
             cautions.addFirst(Remark.danger("transfer.refresh.started", title));
             losses.add(Phrase.of("transfer.refresh.consent", title));
@@ -234,6 +253,7 @@ final class TransferChecks {
                 title,
                 "security.protection.delete");
         askForOriginal(there);
+        deletes(Type.BACKUP, title, there.backups());
         if (!there.backups().isEmpty()) {
             cautions.add(
                     Remark.caution(
@@ -251,6 +271,8 @@ final class TransferChecks {
         cautions.addFirst(Remark.danger("transfer.back.loses", title, survey.originalTitle()));
         losses.add(Phrase.of("transfer.back.consent", title));
         askForSnapshots(there.snapshotsMissingIn(survey.original()));
+        effects.add(Effect.overwritten(Type.INSTANCE.named(title)));
+        deletes(Type.SNAPSHOT, title, there.snapshotsMissingIn(survey.original()));
     }
 
     private void askForSnapshots(List<String> names) {
@@ -355,6 +377,15 @@ final class TransferChecks {
         if (applies) {
             obstacles.add(Remark.danger(key, arguments));
         }
+    }
+
+    private void deletes(Type type, String owner, List<String> names) {
+        names.forEach(name -> effects.add(Effect.deleted(type.named(owner + "/" + name))));
+    }
+
+    private void warn(Effect effect, Remark caution) {
+        cautions.add(caution);
+        effects.add(effect.withGrounds(List.of(caution)));
     }
 
     private void warnOfAny(List<String> names, String key) {

@@ -7,6 +7,8 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.definitions.VolumeChange;
+import dev.pileus.model.internal.effect.Affecting;
+import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.steps.ContextTask;
 import dev.pileus.model.internal.steps.PlanRuns;
 import dev.pileus.model.internal.steps.StepContext;
@@ -25,12 +27,21 @@ import java.util.stream.Stream;
 ///
 /// @param losses the statements about data that the user must confirm
 public record TransferPlan(
-        TransferSurvey survey, List<Remark> obstacles, List<Remark> cautions, List<Phrase> losses)
-        implements CrossClusterPlan {
+        TransferSurvey survey,
+        List<Remark> obstacles,
+        List<Remark> cautions,
+        List<Phrase> losses,
+        List<Effect> stated)
+        implements CrossClusterPlan, Affecting {
     public TransferPlan {
         obstacles = List.copyOf(obstacles);
         cautions = List.copyOf(cautions);
         losses = List.copyOf(losses);
+    }
+
+    @Override
+    public List<Effect> effects(ClusterImage image) {
+        return stated;
     }
 
     @Override

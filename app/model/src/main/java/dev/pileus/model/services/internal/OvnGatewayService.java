@@ -51,12 +51,7 @@ record OvnGatewayService() implements HostService {
             return Optional.of(
                     ServiceAnswer.of(State.YES, "services.gateway.none", HostServices.names(away)));
         }
-        var lost =
-                affected.stream()
-                        .filter(one ->
-                                away.containsAll(one.working()) && away.containsAll(one.unsure()))
-                        .flatMap(one -> one.networks().stream())
-                        .toList();
+        var lost = UplinkGateways.cutOff(image, away);
         return lost.isEmpty()
                 ? affected.stream()
                         .map(one -> takeover(image, one, away))

@@ -8,6 +8,8 @@ import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
@@ -55,6 +57,16 @@ public record UplinkGateways(
                 all.stream().map(MemberImage::name).toList(),
                 inService.stream().filter(connected::containsKey).toList(),
                 inService.stream().filter(name -> !connected.containsKey(name)).toList());
+    }
+
+    /// Returns the networks that lose their last gateway while the members are away.
+    public static List<String> cutOff(ClusterImage image, Collection<String> away) {
+        return of(image, Map.of()).stream()
+                .filter(uplink -> !Collections.disjoint(away, uplink.all))
+                .filter(uplink ->
+                        away.containsAll(uplink.working) && away.containsAll(uplink.unsure))
+                .flatMap(uplink -> uplink.networks.stream())
+                .toList();
     }
 
     /// Warns of new roles that leave networks one working gateway or none. The first member to get

@@ -7,6 +7,7 @@ import dev.pileus.api.Json;
 import dev.pileus.api.StatusCode;
 import dev.pileus.model.actions.Script;
 import dev.pileus.model.change.StepPlan.Step;
+import dev.pileus.model.internal.briefing.Briefings;
 import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.internal.transfer.TransferOptions.Kind;
 import dev.pileus.model.internal.transfer.TransferRun.Stage;
@@ -39,6 +40,8 @@ class TransferBackTest {
         assertThat(SampleTransfer.text(plan.obstacles()))
                 .doesNotContain("not marked", "already in use");
         assertThat(plan.losses()).contains(Phrase.of("transfer.back.consent", "b:web"));
+        assertThat(Briefings.effects(plan, SampleTransfer.cluster().image()))
+                .startsWith("DATA_LOST b:web is overwritten");
         assertThat(plan.identities()).anyMatch(identity -> identity.startsWith("b:web "));
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.health.HealthChecks;
 import dev.pileus.model.health.HealthSurvey;
+import dev.pileus.model.internal.briefing.Briefings;
 import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.internal.state.OvnStates;
 import dev.pileus.model.plan.EvacuationMode;
@@ -153,6 +154,8 @@ class HostServicesTest {
                                 withUplinks(Map.of("m2", false, "m3", false)),
                                 PlanningContext.of(""));
         assertThat(plan.acknowledgement()).contains(Phrase.of("services.plan.outage"));
+        assertThat(Briefings.effects(plan, withUplinks(Map.of())))
+                .anyMatch(line -> line.matches("DOWN_UNTIL_RESTORE .* last gateway to the uplink"));
     }
 
     @Test

@@ -8,9 +8,12 @@ import dev.pileus.model.internal.backup.retention.Retention;
 import dev.pileus.model.internal.backup.retention.RetentionDecision;
 import dev.pileus.model.internal.backup.run.BackupPlan;
 import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.internal.effect.Affecting;
+import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.planning.Identifying;
 import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.internal.steps.PlanRuns;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -29,10 +32,22 @@ public record RecordedBackupPlan(
         Retention retention,
         List<RetentionDecision> forecast,
         Supplier<RunRecorder> recording)
-        implements PlannedChange, Identifying {
+        implements PlannedChange, Identifying, Affecting {
     /// Returns this plan for a run whose recording has begun.
     RecordedBackupPlan recordedBy(RunRecorder begun) {
         return new RecordedBackupPlan(backup, retention, forecast, () -> begun);
+    }
+
+    @Override
+    public List<Effect> effects(ClusterImage image) {
+        var effects = new ArrayList<>(backup.preview().interruptions());
+        effects.addAll(RetentionDecision.effects(forecast));
+        return effects;
+    }
+
+    @Override
+    public boolean isNoticed() {
+        return forecast.stream().anyMatch(RetentionDecision::removes);
     }
 
     @Override

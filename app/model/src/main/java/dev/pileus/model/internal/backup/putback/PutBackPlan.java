@@ -8,6 +8,9 @@ import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.internal.backup.files.ArchivedFile;
 import dev.pileus.model.internal.backup.putback.FileComparison.Action;
 import dev.pileus.model.internal.backup.putback.FileComparison.Change;
+import dev.pileus.model.internal.effect.Affected;
+import dev.pileus.model.internal.effect.Affecting;
+import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.planning.Identifying;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
@@ -28,7 +31,7 @@ import java.util.stream.Stream;
 /// @param target empty if the instance is gone
 record PutBackPlan(
         PutBackRequest request, PutBackTask task, Optional<DataIdentity> target, boolean running)
-        implements StepPlan, Identifying {
+        implements StepPlan, Identifying, Affecting {
     private static final int ROWS = 500;
     private static final int NAMED = 5;
 
@@ -39,6 +42,20 @@ record PutBackPlan(
                 task,
                 instance.map(DataIdentity::of),
                 instance.filter(Instance::isUp).isPresent());
+    }
+
+    @Override
+    public List<Effect> effects(ClusterImage image) {
+        return listed().filter(change -> change.action().writes())
+                .map(PutBackPlan::effect)
+                .toList();
+    }
+
+    private static Effect effect(Change change) {
+        var file = Affected.Type.FILE.named(change.file().path());
+        return change.action() == Action.OVERWRITE
+                ? Effect.overwritten(file)
+                : Effect.of(Effect.Kind.DATA_CHANGED, file, "putback.effect.written");
     }
 
     @Override

@@ -4,10 +4,13 @@ import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.internal.effect.Affecting;
+import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.planning.Identifying;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.steps.PlanRuns;
 import dev.pileus.model.internal.stored.StoredObjects;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -24,7 +27,7 @@ import java.util.stream.Stream;
 ///
 /// @param unfinished whether an earlier deletion has not yet freed its room
 public record PrunePlan(Retention retention, List<RetentionDecision> shown, boolean unfinished)
-        implements PlannedChange, Identifying {
+        implements PlannedChange, Identifying, Affecting {
     public PrunePlan {
         shown = List.copyOf(shown);
     }
@@ -33,6 +36,11 @@ public record PrunePlan(Retention retention, List<RetentionDecision> shown, bool
     public static PrunePlan of(Retention retention) {
         var store = retention.store();
         return new PrunePlan(retention, retention.forecast(), store.exists() && store.isSweepDue());
+    }
+
+    @Override
+    public List<Effect> effects(ClusterImage image) {
+        return RetentionDecision.effects(shown);
     }
 
     @Override

@@ -2,6 +2,8 @@ package dev.pileus.model.internal.backup.retention;
 
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.internal.effect.Affected;
+import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.List;
@@ -30,6 +32,19 @@ public record RetentionDecision(
                 all.stream().filter(one -> !one.isKept()).map(RetentionDecision::name).toList(),
                 5,
                 ", ");
+    }
+
+    public static List<Effect> effects(List<RetentionDecision> all) {
+        return all.stream()
+                .filter(RetentionDecision::removes)
+                .map(RetentionDecision::loss)
+                .toList();
+    }
+
+    private Effect loss() {
+        var statement = isThinned() ? "retention.effect.thinned" : "effect.deleted";
+        return Effect.of(Effect.Kind.DATA_LOST, Affected.Type.BACKUP.named(name()), statement)
+                .because(Phrase.of("retention.effect.reason"));
     }
 
     /// Lists each backup that loses archives, with those that stay.

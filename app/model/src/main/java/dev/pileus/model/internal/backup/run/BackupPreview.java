@@ -3,6 +3,8 @@ package dev.pileus.model.internal.backup.run;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.internal.backup.store.BackupOmission;
 import dev.pileus.model.internal.backup.store.Capture;
+import dev.pileus.model.internal.effect.Affected;
+import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -34,6 +36,26 @@ public record BackupPreview(
                 Stream.of(Remark.danger("backup.plan.incomplete"))
                         .filter(_ -> isIncomplete() && obstacles.isEmpty());
         return Stream.concat(incomplete, room.remarks().stream()).toList();
+    }
+
+    public List<Effect> interruptions() {
+        var effects = new ArrayList<Effect>();
+        for (var group : capture.groups()) {
+            for (var target : group.targets()) {
+                var instance = Affected.of(target.key());
+                switch (target.action()) {
+                    case STOP -> effects.add(Effect.restarts(instance));
+                    case PAUSE ->
+                            effects.add(
+                                    Effect.of(
+                                            Effect.Kind.RESTARTS,
+                                            instance,
+                                            "backup.effect.paused"));
+                    case NONE -> {}
+                }
+            }
+        }
+        return effects;
     }
 
     public List<Remark> cautions() {

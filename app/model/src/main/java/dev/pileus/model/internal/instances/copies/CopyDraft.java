@@ -3,6 +3,8 @@ package dev.pileus.model.internal.instances.copies;
 import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
 import dev.pileus.model.change.StepPlan.Step;
+import dev.pileus.model.internal.effect.Affected;
+import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
@@ -24,6 +26,7 @@ final class CopyDraft {
     private final List<Step> steps = new ArrayList<>();
     private final List<Remark> cautions = new ArrayList<>();
     private final List<Remark> obstacles = new ArrayList<>();
+    private final List<Effect> effects = new ArrayList<>();
     private Optional<Phrase> acknowledgement = Optional.empty();
 
     /// Creates an empty draft.
@@ -58,7 +61,8 @@ final class CopyDraft {
                 steps,
                 cautions,
                 obstacles.stream().distinct().toList(),
-                acknowledgement);
+                acknowledgement,
+                List.copyOf(effects));
     }
 
     void refuseIf(boolean applies, String text, Object... values) {
@@ -86,7 +90,8 @@ final class CopyDraft {
         cautions.add(caution);
     }
 
-    void loses(Remark what, Phrase consent) {
+    void loses(List<Effect> losses, Remark what, Phrase consent) {
+        losses.forEach(loss -> effects.add(loss.withGrounds(List.of(what))));
         cautions.addFirst(what);
         acknowledgement = Optional.of(consent);
     }
@@ -127,7 +132,11 @@ final class CopyDraft {
                 "copies.state",
                 instance.title());
         refuseIf(runs && found.ephemeral(), "copies.ephemeral", instance.title());
-        warnIf(runs, "copies.stops", instance.title());
+        if (runs) {
+            var stops = Remark.caution("copies.stops", instance.title());
+            add(stops);
+            effects.add(Effect.restarts(Affected.of(instance)).withGrounds(List.of(stops)));
+        }
         var power = runs ? OfflineTask.Power.WILL_STOP : OfflineTask.Power.IS_STOPPED;
         var action = Phrase.of(key + "run");
         steps.add(

@@ -2,6 +2,8 @@ package dev.pileus.model.internal.instances.copies;
 
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.internal.DataIdentity;
+import dev.pileus.model.internal.effect.Affecting;
+import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
@@ -19,13 +21,19 @@ public record CopyPlan(
         List<Step> steps,
         List<Remark> cautions,
         List<Remark> obstacles,
-        Optional<Phrase> acknowledgement)
-        implements StepPlan {
+        Optional<Phrase> acknowledgement,
+        List<Effect> stated)
+        implements StepPlan, Affecting {
     public CopyPlan {
         arguments = List.copyOf(arguments);
         steps = List.copyOf(steps);
         cautions = List.copyOf(cautions);
         obstacles = List.copyOf(obstacles);
+    }
+
+    @Override
+    public List<Effect> effects(ClusterImage image) {
+        return stated;
     }
 
     @Override

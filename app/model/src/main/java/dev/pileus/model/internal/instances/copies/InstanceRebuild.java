@@ -5,6 +5,8 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSource;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.internal.effect.Affected;
+import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.images.ImageRemotes;
 import dev.pileus.model.internal.images.LocalImages;
 import dev.pileus.model.internal.readback.Postcondition;
@@ -46,6 +48,11 @@ public record InstanceRebuild(InstanceSource source, boolean keepsSnapshots)
             draft.refuseIf(isProtected(found), "copies.rebuild.protected", instance.title());
             draft.refuseAny(keeps ? List.of() : snapshots, "copies.rebuild.snapshots");
             draft.loses(
+                    List.of(
+                            Effect.of(
+                                    Effect.Kind.DATA_LOST,
+                                    Affected.of(instance),
+                                    "copies.rebuild.effect")),
                     Remark.danger("copies.rebuild.loses", instance.title()),
                     Phrase.of("copies.rebuild.consent", instance.title()));
             var command =

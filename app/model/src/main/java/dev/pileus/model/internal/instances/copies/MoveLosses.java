@@ -2,6 +2,8 @@ package dev.pileus.model.internal.instances.copies;
 
 import dev.pileus.api.Instance;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.internal.effect.Affected;
+import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -29,6 +31,7 @@ public record MoveLosses(List<String> backups) {
         draft.refuseAny(dependent(instance), "copies.dependent");
         if (!endangered(draft).isEmpty()) {
             draft.loses(
+                    backups.stream().map(Affected.Type.BACKUP::named).map(Effect::deleted).toList(),
                     Remark.danger("copies.backups", String.join(", ", backups)),
                     Phrase.of("copies.backups.consent"));
         }

@@ -73,7 +73,11 @@ final class AclForecast {
         Stream<Impact> on(String nic, String traffic) {
             return this == UNCHANGED
                     ? Stream.empty()
-                    : Stream.of(new Impact(Phrase.of(key, nic, Phrase.of(traffic)), disrupts));
+                    : Stream.of(
+                            new Impact(
+                                    Phrase.of(key, nic, Phrase.of(traffic)),
+                                    disrupts,
+                                    this == CUT));
         }
     }
 

@@ -10,6 +10,7 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.internal.backup.files.ArchivedTree;
 import dev.pileus.model.internal.backup.store.BackupStore;
+import dev.pileus.model.internal.briefing.Briefings;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
@@ -68,6 +69,8 @@ class PutBackPlanTest {
         assertThat(plan.rows(ENGLISH).getFirst().meanwhile())
                 .matches("7 B, .*1970.*, 0:0 0644 → 5 B, .*2023.*, 33:33 0640");
         assertThat(plan.isDestructive()).isTrue();
+        assertThat(Briefings.effects(plan, Scene.of(Software.INCUS_NEWEST, "m1").image()))
+                .startsWith("DATA_LOST /srv/site/index is overwritten");
         assertThat(plan.result().tone()).isEqualTo(Tone.OK);
         assertThat(texts(plan.cautions()))
                 .contains("running")

@@ -1,0 +1,110 @@
+package dev.pileus.model.internal.briefing;
+
+import dev.pileus.model.access.ClientRevocation;
+import dev.pileus.model.access.TrustedClient;
+import dev.pileus.model.certificates.CertificateChange;
+import dev.pileus.model.internal.edits.SharedEdit;
+import dev.pileus.model.internal.effect.Affected;
+import dev.pileus.model.internal.effect.Affected.Type;
+import dev.pileus.model.internal.effect.Effect;
+import dev.pileus.model.internal.effect.Effect.Kind;
+import dev.pileus.model.internal.network.ListenerKind;
+import dev.pileus.model.internal.resource.ResourceKinds;
+import dev.pileus.model.internal.state.OwnWork;
+import dev.pileus.model.members.MemberRemoval;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+
+/// The effects of the released plans for members, definitions and trust.
+final class ClusterEffects {
+    private ClusterEffects() {}
+
+    /// Returns the effects of a removal, without those of its evacuation.
+    static List<Effect> of(MemberRemoval plan, ClusterImage image) {
+        var removal = plan.removal();
+        var member = Type.MEMBER.named(removal.member());
+        if (removal.answers()) {
+            return List.of(
+                    Effect.of(Kind.DATA_LOST, member, "members.effect.storage")
+                            .because(Phrase.of("members.effect.storage.reason")));
+        }
+        boolean leftOut = OwnWork.of(image).isLeftOut(removal.member());
+        var advice = Phrase.of(leftOut ? "repair.effect.save" : "members.effect.start");
+        var rescuable = removal.rescuable().stream().map(Affected::of).toList();
+        var lost = new ArrayList<>(plan.destroys(image).stream().map(Affected::of).toList());
+        plan.images().forEach(name -> lost.add(Type.IMAGE.named(name)));
+        // The dangers of a forced removal are the lists of these losses.
+        var grounds =
+                plan.cautions().stream().filter(remark -> remark.tone() == Tone.DANGER).toList();
+        var effects = new ArrayList<Effect>();
+        for (var subject : lost) {
+            var reason = rescuable.contains(subject) ? Phrase.of("members.effect.rescue") : advice;
+            effects.add(
+                    Effect.of(Kind.DATA_LOST, subject, "effect.lost")
+                            .because(reason)
+                            .withGrounds(grounds));
+        }
+        if (lost.isEmpty() || !plan.volumesKnown()) {
+            effects.add(remains(member).because(advice).withGrounds(grounds));
+        }
+        return effects;
+    }
+
+    /// Returns the effects of deleting resources, which servers allow only for unused ones.
+    static List<Effect> ofDeletion(Set<? extends Subject> subjects, ClusterImage image) {
+        var effects = new ArrayList<Effect>();
+        for (var subject : subjects.stream().sorted(Comparator.comparing(Subject::name)).toList()) {
+            var name = subject.name();
+            effects.add(
+                    switch (subject) {
+                        case Entity.Image _ -> Effect.deleted(Type.IMAGE.named(name));
+                        case Entity.StoragePool _ -> remains(Type.POOL.named(name));
+                        default ->
+                                Effect.of(Kind.NOTE, Type.DEFINITION.named(name), "effect.deleted");
+                    });
+            if (ResourceKinds.of(subject).orElse(null) instanceof ListenerKind<?, ?> kind) {
+                effects.addAll(kind.closedPorts(subject, List.of(), image));
+            }
+        }
+        return effects;
+    }
+
+    static List<Effect> of(SharedEdit plan, ClusterImage image) {
+        return plan.write().kind() instanceof ListenerKind<?, ?> kind
+                ? kind.closedPorts(
+                        plan.subject(),
+                        kind.routesAfter(plan.subject(), plan.write().changes(), image),
+                        image)
+                : plan.disruptions(image);
+    }
+
+    /// A client that trusts the issuer of the new certificate keeps its access.
+    static List<Effect> of(CertificateChange plan, ClusterImage image) {
+        return TrustedClient.in(image).stream()
+                .filter(client -> !client.own())
+                .map(client -> cutOff(client.name()).certainIf(false).because(plan.text("effect")))
+                .toList();
+    }
+
+    /// The plan's amber cautions name the ways in which a client can keep its access.
+    static List<Effect> of(ClientRevocation plan) {
+        boolean certain =
+                plan.cautions().stream().noneMatch(remark -> remark.tone() == Tone.CAUTION);
+        return List.of(cutOff(plan.name()).certainIf(certain));
+    }
+
+    private static Effect cutOff(String client) {
+        return Effect.of(Kind.DOWN, Type.CLIENT.named(client), "effect.cutOff");
+    }
+
+    private static Effect remains(Affected place) {
+        return Effect.of(Kind.DATA_LOST, place, "effect.remains").certainIf(false);
+    }
+}

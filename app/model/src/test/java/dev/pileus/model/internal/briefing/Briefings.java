@@ -1,0 +1,29 @@
+package dev.pileus.model.internal.briefing;
+
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.internal.effect.Briefing;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.text.Language;
+import dev.pileus.model.text.Messages;
+import java.time.Clock;
+import java.util.List;
+
+/// Reads the briefing of a plan in tests.
+public final class Briefings {
+    private static final Messages ENGLISH = new Messages(Language.ENGLISH, Clock.systemUTC());
+
+    private Briefings() {}
+
+    public static Briefing of(PlannedChange plan, ClusterImage image) {
+        return PlanBriefings.of(plan, plan.sheet(ENGLISH), image, ENGLISH);
+    }
+
+    /// Returns the line of each effect as `KIND statement reason`.
+    public static List<String> effects(PlannedChange plan, ClusterImage image) {
+        return of(plan, image).lines().stream()
+                .filter(line -> line.kind().isPresent())
+                .map(line ->
+                        line.kind().orElseThrow() + " " + line.remark().sentences().in(ENGLISH))
+                .toList();
+    }
+}

@@ -1,0 +1,99 @@
+package dev.pileus.model.internal.briefing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.internal.DataIdentity;
+import dev.pileus.model.definitions.VolumeChange;
+import dev.pileus.model.instances.PowerChange.Power;
+import dev.pileus.model.internal.state.OwnWork;
+import dev.pileus.model.plan.Guest;
+import dev.pileus.model.plan.Scene;
+import dev.pileus.model.plan.Software;
+import dev.pileus.model.request.ChangeRequest;
+import dev.pileus.model.request.InstanceRequest;
+import dev.pileus.model.request.MemberRequest;
+import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class PlanEffectsTest {
+    private static final InstanceKey WEB = new InstanceKey("default", "web");
+    private final Scene scene = Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3", "m4");
+
+    @Test
+    void stoppingAnEphemeralInstanceDeletesIt() {
+        scene.add(Guest.running("tmp").on("m1").passing()).running("m1", "web");
+
+        assertThat(
+                        effects(
+                                InstanceRequest.ChangePower.of(
+                                        Power.STOP, scene.image().instances(), false)))
+                .containsExactly(
+                        "DATA_LOST tmp is deleted Stopping deletes an ephemeral instance.",
+                        "DOWN web stays stopped");
+    }
+
+    @Test
+    void aSnapshotsRestoreOrDeletionDoesNotDeleteItsInstance() {
+        scene.running("m1", "web");
+
+        assertThat(effects(new InstanceRequest.Revert(WEB, "s1")))
+                .containsExactly(
+                        "DATA_LOST web loses all changes since the snapshot",
+                        "RESTARTS web restarts");
+        assertThat(effects(new InstanceRequest.DeleteSnapshot(WEB, "s1")))
+                .containsExactly("DATA_LOST web/s1 is deleted");
+    }
+
+    @Test
+    void aForcedRemovalAdvisesAStartOnlyIfNoRepairLeftTheMemberOut() {
+        scene.running("m4", "web").status("Offline", "m4");
+        var removal = new MemberRequest.Remove("m4");
+        assertThat(effects(removal).getFirst()).contains("DATA_LOST web is lost", "try starting");
+        assertThat(effects(removal).getLast()).contains("left on m4 may be lost");
+
+        scene.member("m4", "config", Map.of(OwnWork.LEFT_OUT, "m1"));
+        assertThat(effects(removal).getFirst())
+                .contains("web is lost", "copy its pools")
+                .doesNotContain("start");
+    }
+
+    @Test
+    void namesAVolumeWithoutTheDefaultProject() {
+        var own = VolumeChange.fresh("default", "data", "", "").on("node1");
+        var shared = VolumeChange.fresh("team", "data", "", "");
+
+        assertThat(DataIdentity.of("default", own).title()).isEqualTo("default/data · node1");
+        assertThat(DataIdentity.of("ceph", shared).title()).isEqualTo("ceph/data (team)");
+    }
+
+    @Test
+    void aForeignDestructivePlanIsRedAndHasAHeadline() {
+        record Foreign(
+                String key,
+                List<Object> arguments,
+                List<Step> steps,
+                List<Remark> verdicts,
+                boolean isDestructive)
+                implements StepPlan {}
+        var fine = new Remark(Tone.OK, Phrase.verbatim("All is well."));
+        var plan =
+                new Foreign("instances.delete.", List.of("web", 1), List.of(), List.of(fine), true);
+
+        var briefing = Briefings.of(plan, scene.image());
+
+        assertThat(briefing.tone()).isEqualTo(Tone.DANGER);
+        assertThat(briefing.headline()).isEqualTo(Phrase.of("effect.undeclared"));
+    }
+
+    private List<String> effects(ChangeRequest request) {
+        var image = scene.image();
+        return Briefings.effects(request.plan(image, PlanningContext.of("")), image);
+    }
+}
