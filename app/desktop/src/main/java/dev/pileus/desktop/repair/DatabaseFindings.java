@@ -1,9 +1,11 @@
 package dev.pileus.desktop.repair;
 
+import dev.pileus.api.Product;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.repair.AnsweringMembers;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
 import dev.pileus.model.repair.Diagnosis;
+import dev.pileus.model.repair.Inspection;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -118,9 +120,19 @@ final class DatabaseFindings {
     private String newest(DatabaseMember member) {
         return diagnosis
                 .inspectionOf(member.name())
-                .map(inspection -> inspection.raft().newest())
-                .map(entry -> entry.isEmpty() ? messages.text("repair.unreported") : entry)
+                .map(this::newest)
                 .orElse(messages.text("repair.uninspected"));
+    }
+
+    /// Incus and LXD report their last closed segment, so that later entries may exist.
+    private String newest(Inspection inspection) {
+        var entry = inspection.raft().newest();
+        if (entry.isEmpty()) {
+            return messages.text("repair.unreported");
+        }
+        return inspection.commands().product() == Product.PILEUS
+                ? entry
+                : messages.text("repair.atLeast", entry);
     }
 
     private String certificate(DatabaseMember member) {

@@ -7,6 +7,10 @@ import dev.pileus.desktop.repair.RepairWorkflow.Page;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.Form.Choice;
 import dev.pileus.desktop.wizards.Form.Option;
+import dev.pileus.model.internal.briefing.PlanEffects;
+import dev.pileus.model.internal.effect.Affected;
+import dev.pileus.model.internal.effect.Briefing;
+import dev.pileus.model.repair.DatabaseRepair;
 import dev.pileus.model.repair.Diagnosis;
 import dev.pileus.model.repair.Diagnosis.Finding;
 import dev.pileus.model.repair.Inspection;
@@ -179,14 +183,35 @@ final class RepairPages {
                                         .filter(_ -> found.finding() == Finding.LOST)
                                         .map(SurvivorAdvice::of),
                         advice -> advice.map(given -> remark(given.remark(inspected.member()))));
-        return showing(
-                        form.section(Phrase.of("repair.recipes", inspected.member())),
-                        "repair-recipes",
-                        Diagnosis::recipes,
-                        recipes ->
-                                Optional.of(
-                                        form().options(workflow.recipe, options(recipes)).node()))
+        showing(
+                form.section(Phrase.of("repair.recipes", inspected.member())),
+                "repair-recipes",
+                Diagnosis::recipes,
+                recipes -> Optional.of(form().options(workflow.recipe, options(recipes)).node()));
+        return showing(form, "repair-losses", this::losses, losses -> price(inspected, losses))
                 .node();
+    }
+
+    /// Returns what a recovery would lose; nothing unless one is offered.
+    private List<Remark> losses(Diagnosis found) {
+        if (found.recipes().stream().noneMatch(Recipe.Recover.class::isInstance)) {
+            return List.of();
+        }
+        var effects = PlanEffects.of(new DatabaseRepair(found, workflow.copy()), found.image());
+        var losses =
+                effects.stream()
+                        .filter(effect -> effect.kind().isLasting())
+                        .filter(effect -> !effect.subject().equals(Affected.DATABASE))
+                        .toList();
+        return Briefing.of(losses, List.of(), messages).lines().stream()
+                .map(Briefing.Line::remark)
+                .toList();
+    }
+
+    private Optional<Node> price(Inspection survivor, List<Remark> losses) {
+        var form = form().section(Phrase.of("repair.price", survivor.member()));
+        losses.forEach(loss -> form.verdict(loss.tone(), loss.headline(), loss.detail()));
+        return losses.isEmpty() ? Optional.empty() : Optional.of(form.node());
     }
 
     private static List<Option<Recipe>> options(List<Recipe> recipes) {

@@ -9,6 +9,9 @@ import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.change.internal.HostChange;
+import dev.pileus.model.internal.effect.Affecting;
+import dev.pileus.model.internal.effect.Effect;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -176,7 +179,13 @@ public record AddressChange(
     /// Fails before any daemon is stopped if a member cannot be reached, or if its new address
     /// leads to the database of another member.
     private record Check(List<MovingMember> members, AdminCommands commands, String copy)
-            implements Task {
+            implements Task, Affecting {
+        @Override
+        public List<Effect> effects(ClusterImage image) {
+            return RepairEffects.ofStop(
+                    commands, members.stream().map(MovingMember::name).toList());
+        }
+
         @Override
         public void run(ServerApi server) {
             MovingMember.onEach(members, this::check);

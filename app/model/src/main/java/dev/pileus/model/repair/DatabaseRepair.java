@@ -11,8 +11,11 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.change.internal.HostChange;
+import dev.pileus.model.internal.effect.Affecting;
+import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
 import dev.pileus.model.repair.AnsweringMembers.Probes;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -182,7 +185,11 @@ public record DatabaseRepair(
                 name(),
                 "stillLost",
                 "",
-                new StillLost(diagnosis.counted(), diagnosis.configurations(), prober));
+                new StillLost(
+                        diagnosis.counted(),
+                        diagnosis.configurations(),
+                        prober,
+                        RepairEffects.ofRecovery(diagnosis, survivor())));
     }
 
     private Step recover() {
@@ -210,8 +217,14 @@ public record DatabaseRepair(
     private record StillLost(
             List<DatabaseMember> members,
             List<List<DatabaseMember>> configurations,
-            Function<List<DatabaseMember>, Probes> prober)
-            implements Task {
+            Function<List<DatabaseMember>, Probes> prober,
+            List<Effect> ofRepair)
+            implements Task, Affecting {
+        @Override
+        public List<Effect> effects(ClusterImage image) {
+            return ofRepair;
+        }
+
         @Override
         public void run(ServerApi server) {
             var probes =

@@ -12,8 +12,13 @@ import dev.pileus.client.Endpoint;
 import dev.pileus.client.ServerClient;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.internal.briefing.Briefings;
+import dev.pileus.model.plan.Guest;
+import dev.pileus.model.plan.Scene;
 import dev.pileus.model.store.PortProbe;
 import dev.pileus.model.store.PortProbe.Result;
+import dev.pileus.model.store.Trouble;
+import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import dev.pileus.trust.ClientCertificates;
@@ -93,6 +98,45 @@ class DatabaseRepairTest {
                 .isEqualTo(recovers);
         assertThat(said(outcome).contains("The proxy or the ssh tunnel fails"))
                 .isEqualTo(!recovers);
+    }
+
+    @Test
+    void namesWhatItGivesUpAndHowToSaveIt() {
+        var volumes = "/1.0/storage-pools/local/volumes/custom/";
+        var scene =
+                Evidence.scene()
+                        .running("m1", "web")
+                        .running("m3", "kept")
+                        .add(
+                                Guest.running("db")
+                                        .on("m2")
+                                        .device("root", "type=disk", "path=/", "pool=ceph"))
+                        .pool("ceph", "ceph")
+                        .poolWith(
+                                "local",
+                                "dir",
+                                volumes + "data?target=m2",
+                                volumes + "data/snapshots/s1?target=m2",
+                                volumes + "logs?target=m3");
+
+        assertThat(effects(scene))
+                .contains(
+                        "DATA_LOST web, local/data · m2 are given up",
+                        "copy its pools",
+                        "DOWN db stays stopped")
+                .doesNotContain("kept", "logs", "Unknown");
+    }
+
+    @Test
+    void callsWhatItCouldNotReadAPossibleLoss() {
+        assertThat(effects(Evidence.scene().pending(UnreadPart.Part.INSTANCES)))
+                .contains("DATA_LOST Unknown instances and volumes on m1, m2, m4, m5 may be lost");
+    }
+
+    private String effects(Scene scene) {
+        var image = scene.interrupted(new Trouble.NoLeader("no leader")).image();
+        var diagnosis = plan(host(), Product.INCUS, "m3", "m3").diagnosis().with(image);
+        return String.join("\n", Briefings.effects(new DatabaseRepair(diagnosis, "copy"), image));
     }
 
     @Test

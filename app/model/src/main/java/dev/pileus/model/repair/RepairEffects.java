@@ -1,0 +1,80 @@
+package dev.pileus.model.repair;
+
+import dev.pileus.model.internal.effect.Affected;
+import dev.pileus.model.internal.effect.Affected.Type;
+import dev.pileus.model.internal.effect.Effect;
+import dev.pileus.model.internal.effect.Effect.Kind;
+import dev.pileus.model.internal.ties.LocalVolume;
+import dev.pileus.model.internal.ties.RootDisks;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.text.Phrase;
+import java.util.ArrayList;
+import java.util.List;
+
+/// What a repair gives up and interrupts, from the last known state of the cluster.
+final class RepairEffects {
+    private RepairEffects() {}
+
+    static List<Effect> ofRecovery(Diagnosis diagnosis, Inspection survivor) {
+        var effects = new ArrayList<>(ofStop(survivor.commands(), List.of(survivor.member())));
+        diagnosis
+                .othersWithCopy(false)
+                .forEach(member -> effects.addAll(storedOn(member, diagnosis.image())));
+        effects.add(
+                Effect.of(Kind.DATA_LOST, Affected.DATABASE, "repair.effect.latest")
+                        .certainIf(false));
+        return effects;
+    }
+
+    /// Returns the effects of stopping and starting the members' daemons.
+    static List<Effect> ofStop(AdminCommands commands, List<String> members) {
+        var grounds =
+                RepairSteps.instancesStop(commands, Phrase.verbatim(String.join(", ", members)));
+        var reason =
+                commands.stopsInstances()
+                        ? Phrase.of("repair.effect.instances")
+                        : Phrase.verbatim("");
+        return members.stream()
+                .map(Type.MEMBER::named)
+                .map(member -> Effect.of(Kind.RESTARTS, member, "repair.effect.daemon"))
+                .map(effect -> effect.because(reason).withGrounds(grounds))
+                .toList();
+    }
+
+    private static List<Effect> storedOn(String member, ClusterImage image) {
+        var effects = new ArrayList<Effect>();
+        var shared = RootDisks.shared(image);
+        for (var instance : image.instancesOn(member)) {
+            var subject = Affected.of(InstanceKey.of(instance));
+            effects.add(
+                    shared.test(instance)
+                            ? Effect.stopped(subject).because(Phrase.of("members.effect.rescue"))
+                            : givenUp(subject));
+        }
+        for (var pool : image.definitions().pools()) {
+            for (var volume : LocalVolume.in(pool)) {
+                if (volume.member().equals(member) && !image.capabilities().isShared(pool)) {
+                    var name = pool.name() + "/" + volume.name() + " · " + member;
+                    effects.add(
+                            givenUp(
+                                    Type.VOLUME.named(
+                                            new InstanceKey(volume.project(), name).title())));
+                }
+            }
+        }
+        if (image.member(member).isEmpty()
+                || image.isRestricted()
+                || !image.isCurrent(Part.INSTANCES)
+                || !image.isCurrent(Part.POOLS)) {
+            effects.add(givenUp(Type.MEMBER.named(member)).certainIf(false));
+        }
+        return effects;
+    }
+
+    private static Effect givenUp(Affected subject) {
+        return Effect.of(Kind.DATA_LOST, subject, "repair.effect.givenUp")
+                .because(Phrase.of("repair.effect.save"));
+    }
+}
