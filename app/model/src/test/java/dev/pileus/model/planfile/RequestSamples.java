@@ -125,7 +125,7 @@ final class RequestSamples {
     }
 
     private static Sample certificate() {
-        var image = SamplePlans.image(SamplePlans.scene());
+        var image = SamplePlans.image(SamplePlans.scene().certificate("client", "laptop"));
         var next = CertificateReplacement.generate(image, SamplePlans.CLOCK, new SecureRandom());
         var before = Fingerprint.parse(image.server().environment().certificateFingerprint());
         var client = new CertificateChange.Client(SamplePlans.CLOCK, _ -> {}, _ -> {});

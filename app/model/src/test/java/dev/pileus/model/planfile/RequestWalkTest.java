@@ -15,6 +15,7 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
+import dev.pileus.model.internal.briefing.Briefings;
 import dev.pileus.model.internal.forecast.MarkedImages;
 import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Planner;
@@ -26,12 +27,16 @@ import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.internal.state.RunProgress.Stage;
 import dev.pileus.model.internal.wiring.Contexts;
 import dev.pileus.model.internal.wiring.Requests;
+import dev.pileus.model.planfile.RequestHarms.Harm;
 import dev.pileus.model.planfile.RequestSamples.Sample;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.ClusterRequest;
 import dev.pileus.model.request.Plannable;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.text.Language;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Tone;
 import dev.pileus.testkit.Slow;
 import java.io.File;
 import java.io.IOException;
@@ -85,6 +90,48 @@ class RequestWalkTest {
         return forEach(sample ->
                 assertThat(refusingMembers(sample.request(), sample))
                         .containsExactlyInAnyOrderElementsOf(sample.heldMembers()));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> theHeadlineBeginsWithTheWorstHarmAndIsNeverGreenThen() {
+        return forEach(sample -> {
+            assertHeadline(sample, Language.ENGLISH);
+            assertHeadline(sample, Language.JAPANESE);
+        });
+    }
+
+    private static void assertHeadline(Sample sample, Language language) {
+        var messages = new Messages(language, SamplePlans.CLOCK);
+        var harm = RequestHarms.of(sample.name());
+        var briefing = Briefings.of(plan(sample), sample.facts().image());
+        var headline = messages.text(briefing.headline());
+
+        assertThat(Harm.namedBy(headline, language))
+                .as(sample.name() + ": " + headline)
+                .isEqualTo(harm);
+        assertThat(briefing.lines())
+                .map(line -> messages.text(line.remark().sentences()))
+                .noneMatch(text -> text.matches(".*(effect\\.\\w|default/default).*"));
+        switch (harm) {
+            case LOSS -> assertThat(briefing.tone()).isEqualTo(Tone.DANGER);
+            case CHANGE, OUTAGE -> assertThat(briefing.tone()).isIn(Tone.DANGER, Tone.CAUTION);
+            case INTERRUPTION -> assertThat(briefing.tone()).isNotEqualTo(Tone.OK);
+            case NONE -> assertThat(headline).isNotEqualTo(messages.text("effect.undeclared"));
+        }
+    }
+
+    @TestFactory
+    Stream<DynamicTest> aLossNeedsConsent() {
+        var runner = PlanRunner.withoutServer();
+        var losing = samples.stream().filter(sample -> RequestHarms.of(sample.name()) == Harm.LOSS);
+        return DynamicTest.stream(
+                losing,
+                Sample::name,
+                sample -> {
+                    var plan = plan(sample);
+                    assertThat(runner.refusals(plan, Consent.NONE)).isNotEmpty();
+                    assertThat(runner.refusals(plan, Consent.to(plan))).isEmpty();
+                });
     }
 
     @TestFactory
