@@ -17,6 +17,7 @@ import dev.pileus.model.internal.steps.VolumeSteps;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.plan.VolumeMove;
+import dev.pileus.model.plan.internal.ReleasedForecasts;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.HashMap;
@@ -39,7 +40,7 @@ final class RemovalTasks {
         @Override
         public void run(StepContext context) {
             var readBack = context.readBack();
-            var announced = MaintenancePlan.announcedIn(MaintenanceTexts.cautions(plan));
+            var announced = MaintenancePlan.announcedIn(MaintenanceTexts.cautions(ReleasedForecasts.decode(plan)));
             // The member's status and the votes change again with the removal.
             var expected =
                     readBack.withBaselines(
