@@ -3,7 +3,6 @@ package dev.pileus.command;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.internal.backup.job.BackupAge;
-import dev.pileus.model.internal.expected.ShownSheet;
 import dev.pileus.model.internal.text.ShownRemarks;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
@@ -20,7 +19,7 @@ final class PlanText {
     /// Formats a plan, with the age of the backup of what it destroys.
     static List<String> lines(PlannedChange plan, ClusterImage image, Messages messages) {
         return lines(
-                ShownSheet.of(plan, messages),
+                plan.sheet(messages),
                 BackupAge.of(plan, image, messages.moments().now()),
                 messages);
     }

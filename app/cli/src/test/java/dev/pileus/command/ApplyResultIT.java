@@ -49,7 +49,7 @@ class ApplyResultIT {
         var planned =
                 InProcessCommand.in(directory)
                         .run("plan", "move", "web", "--to", "m2", socket, "-o", file);
-        assertThat(planned.out()).contains("Expected afterwards: web runs on m2.");
+        assertThat(planned.status()).as(planned.toString()).isZero();
 
         return ScopedValue.where(ReadBack.TIMER, new ActsInFirstPause(beforeReading))
                 .call(() -> InProcessCommand.in(directory).run("apply", file, "--yes"));

@@ -13,7 +13,6 @@ import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.internal.backup.job.BackupAge;
 import dev.pileus.model.internal.backup.job.BackupWatch;
 import dev.pileus.model.internal.expected.Recheck;
-import dev.pileus.model.internal.expected.ShownSheet;
 import dev.pileus.model.internal.text.ShownRemarks;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
@@ -234,7 +233,7 @@ final class PlanDialogController {
         shown = change;
         Widgets.show(saved, false);
         host.shown(change);
-        var sheet = ShownSheet.of(change, messages);
+        var sheet = change.sheet(messages);
         title.setText(sheet.title());
         subtitle.setText(sheet.subtitle());
         Widgets.show(subtitle, !sheet.subtitle().isEmpty());

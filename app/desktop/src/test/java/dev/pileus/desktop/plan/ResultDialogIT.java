@@ -26,12 +26,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// What the dialog shows of a plan's expected results, before and after the run.
+/// What the dialog shows of a plan's results after the run.
 @ExtendWith(Desktop.class)
 class ResultDialogIT {
     private final ClusterImage image = SampleCluster.image();
@@ -44,14 +43,6 @@ class ResultDialogIT {
     @AfterEach
     void close() {
         window.close();
-    }
-
-    @Test
-    void statesTheExpectedResultsOutsideTheSavedSheet() {
-        window.open(plan, Language.ENGLISH, Theme.LIGHT);
-
-        assertThat(window.says("Expected afterwards: node3 is evacuated.")).isTrue();
-        assertThat(plan.sheet(Messages.symbolic()).toString()).doesNotContain("readback.");
     }
 
     @ParameterizedTest

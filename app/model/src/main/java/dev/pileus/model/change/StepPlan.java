@@ -4,8 +4,6 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
-import dev.pileus.model.internal.readback.Expecting;
-import dev.pileus.model.internal.readback.StatedResults;
 import dev.pileus.model.internal.state.ShutdownLimit;
 import dev.pileus.model.internal.state.ShutdownLimit.Stopping;
 import dev.pileus.model.internal.steps.StepContext;
@@ -197,8 +195,6 @@ public interface StepPlan extends PlannedChange {
 
     @Override
     default PlanSheet sheet(Messages messages) {
-        StatedResults.state(() ->
-                steps().stream().flatMap(step -> Expecting.of(step.task()).stream()).toList());
         var rows = rows(messages);
         var obstacles = obstacles();
         var steps = steps();

@@ -130,7 +130,7 @@ public record ResultReport(
     }
 
     /// Joins the first few distinct sentences, and counts the others.
-    static Phrase brief(List<Phrase> sentences) {
+    private static Phrase brief(List<Phrase> sentences) {
         return new Phrase.Told(messages -> {
             var all = sentences.stream().map(messages::text).distinct().toList();
             var first = String.join(" ", all.stream().limit(MOST_CONFIRMED).toList());

@@ -284,6 +284,15 @@ class ExpectedResultsTest {
     }
 
     @Test
+    void anEvacuationExpectsItsMemberEvacuatedAndItsInstancesMoved() {
+        var plan = EvacuationPlan.of(three().add(BARE).image(), "m1", EvacuationMode.AUTOMATIC);
+
+        assertThat(ExpectedMaintenance.of(plan, () -> Duration.ZERO, _ -> false))
+                .map(postcondition -> ENGLISH.text(postcondition.expected()))
+                .contains("m1 is evacuated.", "web runs on m2.");
+    }
+
+    @Test
     void anotherTargetIsOnlyNotedForAnEvacuation() {
         var plan = EvacuationPlan.of(three().add(BARE).image(), "m1", EvacuationMode.AUTOMATIC);
         var evacuated = ExpectedMaintenance.of(plan, () -> Duration.ZERO, _ -> false).getLast();
