@@ -7,6 +7,7 @@ import dev.pileus.model.connections.Target;
 import dev.pileus.model.internal.maintenance.ReplicaReadiness;
 import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.internal.reopened.Transfers;
+import dev.pileus.model.internal.steps.RunResult;
 import dev.pileus.model.internal.transfer.CrossClusterPlan;
 import dev.pileus.model.internal.wiring.Contexts;
 import dev.pileus.model.internal.wiring.Requests;
@@ -101,8 +102,8 @@ final class ApplyCommand extends ConsoleCommand {
                             invocation);
             refuse(PlanRunner.of(cluster.connection()).refusals(plan, consent), REFUSED);
         }
-        var outcome = new TerminalRun(invocation, plan).carryOut(cluster, consent);
-        return status(plan, outcome);
+        var result = new TerminalRun(invocation, plan).carryOut(cluster, consent);
+        return status(plan, result);
     }
 
     /// Prints a plan, and fails if no consent would let it run.
@@ -118,9 +119,11 @@ final class ApplyCommand extends ConsoleCommand {
     }
 
     /// Returns the exit status of a run. A move that keeps its original has not succeeded.
-    static int status(PlannedChange plan, PlannedChange.Outcome outcome) {
+    static int status(PlannedChange plan, RunResult result) {
         boolean kept = Transfers.in(plan).filter(CrossClusterPlan::keepsOriginal).isPresent();
-        return outcome.isDone() && kept ? CommandFailure.FAILED : TerminalRun.status(outcome);
+        return result.outcome().isDone() && kept
+                ? CommandFailure.FAILED
+                : TerminalRun.status(result);
     }
 
     /// Recomputes the plan from fresh cluster data, and fails unless the plan file covers its

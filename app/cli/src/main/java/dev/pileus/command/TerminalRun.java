@@ -6,6 +6,8 @@ import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.internal.readback.ResultReport;
+import dev.pileus.model.internal.steps.PlanRuns;
+import dev.pileus.model.internal.steps.RunResult;
 import dev.pileus.model.members.ObservedStates;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Intervals;
@@ -51,18 +53,18 @@ final class TerminalRun implements PlannedChange.Progress {
     }
 
     /// Returns the exit status that tells a failure, a difference and an unread result apart.
-    static int status(Outcome outcome) {
-        if (outcome.isDone()) {
+    static int status(RunResult result) {
+        if (result.outcome().isDone()) {
             return 0;
         }
-        return ResultReport.in(outcome.remarks())
+        return result.report()
                 .map(report ->
                         report.verdict() == ResultReport.Verdict.DIFFERS ? DIFFERS : NOT_CONFIRMED)
                 .orElse(CommandFailure.FAILED);
     }
 
     /// Blocks until the plan has ended, and prints its outcome.
-    Outcome carryOut(ConnectedCluster cluster, Consent consent) {
+    RunResult carryOut(ConnectedCluster cluster, Consent consent) {
         var connection = cluster.connection();
 
         // Watches the cluster, since the instances' locations are the only progress of an
@@ -79,18 +81,18 @@ final class TerminalRun implements PlannedChange.Progress {
     }
 
     /// Works as [#carryOut] for a plan that reports all progress itself, and watches no cluster.
-    Outcome transfer(ConnectedCluster cluster, Consent consent) {
+    RunResult transfer(ConnectedCluster cluster, Consent consent) {
         return run(PlanRunner.of(cluster.connection()), consent);
     }
 
     /// Works likewise with any runner.
-    Outcome run(PlanRunner runner, Consent consent) {
+    RunResult run(PlanRunner runner, Consent consent) {
         var hook = new Thread(this::stop, "stop the plan");
         Runtime.getRuntime().addShutdownHook(hook);
         try {
-            var outcome = runner.run(plan, consent, this);
-            end(outcome);
-            return outcome;
+            var result = PlanRuns.run(runner, plan, consent, this);
+            end(result.outcome());
+            return result;
         } finally {
             try {
                 Runtime.getRuntime().removeShutdownHook(hook);

@@ -2,13 +2,10 @@ package dev.pileus.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.internal.readback.Poller;
-import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.OwnCluster;
 import dev.pileus.testkit.RealIncus;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,31 +48,7 @@ class ApplyResultIT {
                         .run("plan", "move", "web", "--to", "m2", socket, "-o", file);
         assertThat(planned.status()).as(planned.toString()).isZero();
 
-        return ScopedValue.where(ReadBack.TIMER, new ActsInFirstPause(beforeReading))
-                .call(() -> InProcessCommand.in(directory).run("apply", file, "--yes"));
-    }
-
-    private static final class ActsInFirstPause implements Poller.Timer {
-        private final Runnable action;
-        private volatile Duration now = Duration.ZERO;
-
-        ActsInFirstPause(Runnable action) {
-            this.action = action;
-        }
-
-        @Override
-        public Duration now() {
-            return now;
-        }
-
-        @Override
-        public synchronized boolean pause(Duration length) {
-            if (now.isZero()) {
-                action.run();
-            }
-            // Skips ahead, since each read of a silent member takes real time.
-            now = now.plus(length).plusSeconds(10);
-            return true;
-        }
+        return InProcessCommand.in(directory)
+                .runPausingAt("web: ✓ done", beforeReading, "apply", file, "--yes");
     }
 }

@@ -50,7 +50,27 @@ public record InProcessCommand(
 
     /// Runs a command that may open a page in this browser.
     public Result run(Consumer<URI> browser, String... arguments) {
-        var out = new StringWriter();
+        return run(new StringWriter(), browser, arguments);
+    }
+
+    /// Runs a command, and holds it for an action once it has printed `text`.
+    public Result runPausingAt(String text, Runnable action, String... arguments) {
+        var out =
+                new StringWriter() {
+                    private boolean acted;
+
+                    @Override
+                    public void flush() {
+                        if (!acted && toString().contains(text)) {
+                            acted = true;
+                            action.run();
+                        }
+                    }
+                };
+        return run(out, _ -> {}, arguments);
+    }
+
+    private Result run(StringWriter out, Consumer<URI> browser, String... arguments) {
         var err = new StringWriter();
         int status =
                 CommandMain.run(

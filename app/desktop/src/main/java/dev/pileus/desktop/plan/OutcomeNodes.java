@@ -1,8 +1,7 @@
 package dev.pileus.desktop.plan;
 
 import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.change.PlannedChange.Outcome;
-import dev.pileus.model.internal.readback.ResultReport;
+import dev.pileus.model.internal.steps.RunResult;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -23,9 +22,10 @@ final class OutcomeNodes {
 
     private OutcomeNodes() {}
 
-    static List<Node> of(Outcome outcome, Messages messages) {
+    static List<Node> of(RunResult result, Messages messages) {
+        var outcome = result.outcome();
         var remarks = outcome.remarks();
-        var report = ResultReport.in(remarks);
+        var report = result.report();
         var boxed = remarks;
         var marked = new ArrayList<Remark>();
         if (report.isPresent() && outcome.isDone()) {

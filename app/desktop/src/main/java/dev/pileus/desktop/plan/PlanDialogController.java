@@ -179,7 +179,7 @@ final class PlanDialogController {
     /// Returns the retry of a change whose steps have all completed, which only reads.
     private Optional<Recheck> recheck() {
         return execution.flatMap(ran ->
-                ran.status().get().outcome().flatMap(result -> Recheck.of(ran.change(), result)));
+                ran.status().get().result().flatMap(result -> Recheck.of(ran.change(), result)));
     }
 
     private void showThatItIsPlanned() {
@@ -300,7 +300,7 @@ final class PlanDialogController {
 
     private void showStatus(PlanRun running) {
         var status = running.status().get();
-        var ended = status.outcome();
+        var ended = status.result();
         progressText.setText(messages.text(status.said()));
         progress.setProgress(status.share());
         Map<Object, State> states = new HashMap<>();
@@ -319,10 +319,10 @@ final class PlanDialogController {
                         new PlanSheet.Approval(messages.text("readback.again"), true, false, ""));
             }
             outcome.getChildren().setAll(OutcomeNodes.of(result, messages));
-            result.followUp().map(this::button).ifPresent(outcome.getChildren()::add);
+            result.outcome().followUp().map(this::button).ifPresent(outcome.getChildren()::add);
             offered.getFirst()
                     .next()
-                    .apply(result)
+                    .apply(result.outcome())
                     .map(this::button)
                     .ifPresent(outcome.getChildren()::add);
         });

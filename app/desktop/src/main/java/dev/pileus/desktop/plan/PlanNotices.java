@@ -5,8 +5,8 @@ import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.desktop.shell.WindowNotice.Choice.Role;
 import dev.pileus.model.change.PlannedChange.FollowUp;
-import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.internal.expected.Recheck;
+import dev.pileus.model.internal.steps.RunResult;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -41,7 +41,7 @@ final class PlanNotices {
     ///
     /// @param follow runs or proposes the outcome's follow-up
     /// @param details shows the outcome in the dialog
-    record Report(PlanJob job, Outcome outcome, Consumer<FollowUp> follow, Runnable details) {}
+    record Report(PlanJob job, RunResult result, Consumer<FollowUp> follow, Runnable details) {}
 
     void tell(Report report) {
         shell.tell(notice(report));
@@ -49,8 +49,9 @@ final class PlanNotices {
 
     /// Shows the outcome of a change as a notice without buttons, since the user has left its
     /// cluster.
-    void tellUnseen(String cluster, Outcome outcome) {
-        shell.notices().add(WindowNotice.of(tone(outcome), outcome.summary()).from(cluster));
+    void tellUnseen(String cluster, RunResult result) {
+        shell.notices()
+                .add(WindowNotice.of(tone(result), result.outcome().summary()).from(cluster));
     }
 
     /// Removes an entity's outcome notice when its follow-up action, such as Undo, starts.
@@ -72,7 +73,7 @@ final class PlanNotices {
     }
 
     private WindowNotice notice(Report report) {
-        var outcome = report.outcome();
+        var outcome = report.result().outcome();
         var choices = new ArrayList<WindowNotice.Choice>();
         outcome.followUp()
                 .map(next ->
@@ -93,7 +94,7 @@ final class PlanNotices {
                                 outcome.isDone() ? () -> follow(report, next.run()) : next.run()))
                 .ifPresent(choices::add);
         choices.add(WindowNotice.Choice.details(whileShown(report.details())));
-        return new WindowNotice(tone(outcome), outcome.summary(), choices);
+        return new WindowNotice(tone(report.result()), outcome.summary(), choices);
     }
 
     private WindowNotice.Choice choice(Phrase title, Role role, Runnable work) {
@@ -110,8 +111,9 @@ final class PlanNotices {
 
     /// Returns the severity of an outcome's notice: danger for a failure, otherwise that of its
     /// first remark, so a completed change is not always green.
-    private static Tone tone(Outcome outcome) {
-        return outcome.isDone() || Recheck.suits(outcome)
+    private static Tone tone(RunResult result) {
+        var outcome = result.outcome();
+        return outcome.isDone() || Recheck.suits(result)
                 ? outcome.remarks().getFirst().tone()
                 : Tone.DANGER;
     }

@@ -6,6 +6,7 @@ import dev.pileus.model.change.PlanSheet.State;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.internal.expected.Recheck;
+import dev.pileus.model.internal.steps.RunResult;
 import dev.pileus.model.members.ObservedStates;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
@@ -43,10 +44,15 @@ final class PlanRun implements PlannedChange.Progress {
     ///
     /// @param share 0 to 1; negative while unknown
     /// @param states the row states that the change has reported
-    /// @param outcome empty while it runs
-    record Status(Phrase said, double share, Map<Object, State> states, Optional<Outcome> outcome) {
+    /// @param result empty while it runs
+    record Status(
+            Phrase said, double share, Map<Object, State> states, Optional<RunResult> result) {
         Status {
             states = Map.copyOf(states);
+        }
+
+        Optional<Outcome> outcome() {
+            return result.map(RunResult::outcome);
         }
 
         /// Converts the status to a cancellable entry of the activity pane.
@@ -135,8 +141,8 @@ final class PlanRun implements PlannedChange.Progress {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    void end(Outcome outcome) {
+    void end(RunResult result) {
         var now = status.get();
-        status.set(new Status(now.said(), 1, outcome.states(), Optional.of(outcome)));
+        status.set(new Status(now.said(), 1, result.outcome().states(), Optional.of(result)));
     }
 }

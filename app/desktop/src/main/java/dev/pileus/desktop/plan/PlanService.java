@@ -13,6 +13,8 @@ import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Sources;
+import dev.pileus.model.internal.steps.PlanRuns;
+import dev.pileus.model.internal.steps.RunResult;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.planfile.PlanApplication;
 import dev.pileus.model.request.Plannable;
@@ -256,11 +258,11 @@ public final class PlanService {
         tasks.start(
                 "carry out a plan for " + subject.name(),
                 work,
-                () -> runner.run(change, consent, started.run()),
-                outcome -> ended(started, job.undoes() ? outcome.asUndo() : outcome),
+                () -> PlanRuns.run(runner, change, consent, started.run()),
+                result -> ended(started, job.undoes() ? result.asUndo() : result),
                 failure -> {
                     LOG.error("The plan for {} broke off", subject.name(), failure);
-                    ended(started, brokenOff(subject));
+                    ended(started, RunResult.of(brokenOff(subject)));
                 });
     }
 
@@ -291,18 +293,18 @@ public final class PlanService {
         return Outcome.failed(List.of(remark));
     }
 
-    private void ended(RunningPlans.RunningPlan plan, Outcome outcome) {
+    private void ended(RunningPlans.RunningPlan plan, RunResult result) {
         running.remove(plan);
-        plan.run().end(outcome);
+        plan.run().end(result);
         if (lifetime.hasEnded()) {
-            notices.tellUnseen(connection.connection().name(), outcome);
+            notices.tellUnseen(connection.connection().name(), result);
             if (isIdle()) {
                 idle.run();
             }
             return;
         }
         refresh.run();
-        if (outcome.isDone()) {
+        if (result.outcome().isDone()) {
             successListeners.forEach(listener -> listener.accept(plan.run().original()));
         }
         if (!(shell.dialog().get().orElse(null) instanceof PlanDialog dialog
@@ -314,7 +316,7 @@ public final class PlanService {
     private PlanNotices.Report report(PlanJob job, PlanRun ended) {
         return new PlanNotices.Report(
                 job,
-                ended.status().get().outcome().orElseThrow(),
+                ended.status().get().result().orElseThrow(),
                 next -> follow(job, next),
                 () -> show(job, Optional.of(ended)));
     }

@@ -11,6 +11,7 @@ import dev.pileus.desktop.theme.Theme;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.internal.steps.RunResult;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -112,11 +113,12 @@ class PlanDialogIT {
 
         Desktop.act(() ->
                 execution.end(
-                        new Outcome(
-                                false,
-                                List.of(remark),
-                                Map.of(change.steps().getLast(), failed),
-                                Optional.empty())));
+                        RunResult.of(
+                                new Outcome(
+                                        false,
+                                        List.of(remark),
+                                        Map.of(change.steps().getLast(), failed),
+                                        Optional.empty()))));
 
         assertThat(window.says("No space left")).isTrue();
         assertThat(window.button("#plan-run").getText()).isEqualTo("Try the rest again");

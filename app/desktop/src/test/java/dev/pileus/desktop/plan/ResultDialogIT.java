@@ -11,6 +11,7 @@ import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.internal.expected.Recheck;
 import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.internal.readback.ResultReport;
+import dev.pileus.model.internal.steps.RunResult;
 import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.plan.EvacuationMode;
 import dev.pileus.model.plan.EvacuationPlan;
@@ -65,11 +66,13 @@ class ResultDialogIT {
                                 new Remark(
                                         Tone.OK,
                                         Phrase.of("plan.result.evacuate.done", "node3", 0))));
-        var outcome = new Outcome(false, report.remarks(), Map.of(), Optional.empty());
+        var result =
+                RunResult.completed(
+                        new Outcome(true, report.completed(), Map.of(), Optional.empty()), report);
         var execution = new PlanRun(plan, Set.of());
         window.open(plan, Optional.of(execution), language, Theme.LIGHT);
 
-        Desktop.act(() -> execution.end(outcome));
+        Desktop.act(() -> execution.end(result));
         Desktop.settle();
 
         assertThat(window.says(messages.text("readback.differs", 1))).isTrue();
@@ -77,6 +80,6 @@ class ResultDialogIT {
         assertThat(window.button("#plan-run").getText()).isEqualTo(messages.text("readback.again"));
         window.photograph("plan-differs-" + language.code());
         window.click("#plan-run");
-        assertThat(window.asked()).containsExactly(new Recheck(plan, outcome));
+        assertThat(window.asked()).containsExactly(new Recheck(plan, result));
     }
 }

@@ -6,6 +6,7 @@ import dev.pileus.model.connections.internal.WorkEvents.WorkEvent;
 import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.internal.readback.ResultFinding.Kind;
 import dev.pileus.model.internal.readback.ResultReport;
+import dev.pileus.model.internal.steps.RunResult;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.Optional;
@@ -16,13 +17,14 @@ final class PlanEvents {
 
     /// Returns the event of an outcome; empty for a success that was not read back, of which the
     /// server's own events tell.
-    static Optional<WorkEvent> of(PlannedChange plan, Outcome outcome) {
+    static Optional<WorkEvent> of(PlannedChange plan, RunResult result) {
+        var outcome = result.outcome();
         if (outcome.isDone() && plan instanceof HostChange) {
             return Optional.of(
                     event("repaired", Tone.CAUTION, "ownwork.event.repaired", plan)
                             .withDetail(outcome.remarks().getFirst().sentences()));
         }
-        return ResultReport.in(outcome.remarks())
+        return result.report()
                 .map(report -> of(plan, report))
                 .or(() ->
                         outcome.isDone() ? Optional.empty() : Optional.of(failure(plan, outcome)));

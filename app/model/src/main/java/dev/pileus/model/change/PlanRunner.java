@@ -6,11 +6,12 @@ import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.connections.internal.WorkEvents;
+import dev.pileus.model.internal.readback.Poller;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.readback.ReadBack;
-import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.internal.steps.ContextTask;
 import dev.pileus.model.internal.steps.PlanRuns;
+import dev.pileus.model.internal.steps.RunResult;
 import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
@@ -28,7 +29,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +45,7 @@ public final class PlanRunner {
     private final @Nullable ServerApi server;
     private final Supplier<ConnectionMark> mark;
     private final WorkEvents events;
+    private final Poller.Timer timer;
 
     /// The expected results of the completed steps of plans that may be retried.
     private final Map<PlannedChange, Map<Object, List<Postcondition>>> completedSteps =
@@ -54,11 +55,15 @@ public final class PlanRunner {
     ///
     /// @param mark returns the connection's current purpose and read-only flag
     public PlanRunner(ServerApi server, Supplier<ConnectionMark> mark) {
-        this(server, mark, new WorkEvents());
+        this(server, mark, new WorkEvents(), Poller.Timer.SYSTEM);
     }
 
     private PlanRunner(
-            @Nullable ServerApi server, Supplier<ConnectionMark> mark, WorkEvents events) {
+            @Nullable ServerApi server,
+            Supplier<ConnectionMark> mark,
+            WorkEvents events,
+            Poller.Timer timer) {
+        this.timer = timer;
         this.events = events;
         this.server = server;
         this.mark = mark;
@@ -66,13 +71,15 @@ public final class PlanRunner {
 
     /// Creates a runner whose failed plans and repairs appear in the cluster's history.
     public static PlanRunner of(ClusterConnection connection) {
-        return new PlanRunner(connection.api(), connection::mark, connection.workEvents());
+        return new PlanRunner(
+                connection.api(), connection::mark, connection.workEvents(), Poller.Timer.SYSTEM);
     }
 
     /// Creates a runner for plans that change only files of this computer or of a backup store. It
     /// has no connection, and so no read-only or production mark.
     public static PlanRunner withoutServer() {
-        return new PlanRunner(null, () -> ConnectionMark.NONE, new WorkEvents());
+        return new PlanRunner(
+                null, () -> ConnectionMark.NONE, new WorkEvents(), Poller.Timer.SYSTEM);
     }
 
     /// Gives a plan access to the server. Only the runner can create a permit, so no caller can
@@ -173,14 +180,17 @@ public final class PlanRunner {
     /// holds the [#refusals]. The results that the plan expects are then read back from the server,
     /// and the outcome is not done if one differs harmfully or cannot be confirmed.
     public Outcome run(PlannedChange plan, Consent consent, Progress progress) {
+        return execute(plan, consent, progress).outcome();
+    }
+
+    private RunResult execute(PlannedChange plan, Consent consent, Progress progress) {
         var refusals = refusals(plan, consent);
         if (!refusals.isEmpty()) {
-            return Outcome.failed(refusals);
+            return RunResult.of(Outcome.failed(refusals));
         }
         var readBack =
                 new ReadBack(
-                        server,
-                        progress::isStopped,
+                        new Poller(server, timer, progress::isStopped),
                         what -> progress.tell(what, -1),
                         completedSteps.computeIfAbsent(plan, _ -> new ConcurrentHashMap<>()));
         long begun = System.nanoTime();
@@ -192,34 +202,19 @@ public final class PlanRunner {
             events.publish(PlanEvents.failure(plan).withError(ErrorTexts.of(thrown)));
             throw thrown;
         }
-        outcome = confirmed(outcome, readBack);
+        var result =
+                outcome.isDone()
+                        ? RunResult.completed(outcome, readBack.confirm(outcome.remarks()))
+                        : RunResult.failed(outcome, readBack.differences());
         LOG.debug(
                 "The plan ran for {} ms, {} ms of them to read back",
                 Duration.ofNanos(System.nanoTime() - begun).toMillis(),
                 readBack.spent().toMillis());
-        if (outcome.isDone()) {
+        if (result.outcome().isDone()) {
             completedSteps.remove(plan);
         }
-        PlanEvents.of(plan, outcome).ifPresent(events::publish);
-        return outcome;
-    }
-
-    /// Adds what the read-back finds to a plan's own outcome. The row states stay, so that a retry
-    /// repeats no completed step, and so does the undo.
-    private static Outcome confirmed(Outcome own, ReadBack readBack) {
-        if (!own.isDone()) {
-            var differences =
-                    readBack.differences().stream()
-                            .map(ResultFinding::remark)
-                            .filter(remark -> !own.remarks().contains(remark));
-            return new Outcome(
-                    false,
-                    Stream.concat(own.remarks().stream(), differences).toList(),
-                    own.states(),
-                    own.followUp());
-        }
-        var report = readBack.confirm(own.remarks());
-        return new Outcome(report.isAsPlanned(), report.remarks(), own.states(), own.followUp());
+        PlanEvents.of(plan, result).ifPresent(events::publish);
+        return result;
     }
 
     /// Runs a plan like [#run], but without progress reports, and throws on failure so that the
@@ -239,6 +234,17 @@ public final class PlanRunner {
     }
 
     private static final class InternalAccess implements PlanRuns.Access {
+        @Override
+        public RunResult run(
+                PlanRunner runner, PlannedChange plan, Consent consent, Progress progress) {
+            return runner.execute(plan, consent, progress);
+        }
+
+        @Override
+        public PlanRunner withTimer(PlanRunner runner, Poller.Timer timer) {
+            return new PlanRunner(runner.server, runner.mark, runner.events, timer);
+        }
+
         @Override
         public ReadBack readBack(Permit permit) {
             return permit.readBack;

@@ -11,7 +11,6 @@ import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.instances.PowerChange;
 import dev.pileus.model.internal.expected.ExpectedMaintenance;
 import dev.pileus.model.internal.readback.ReadBack;
-
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.Plan;
 import dev.pileus.model.plan.StockCommands;
@@ -47,7 +46,7 @@ public record MaintenancePlan(Plan plan, StockCommands commands, String domain, 
 
     @Override
     public PlanSheet sheet(Messages messages) {
-        
+
         var sheet = new MaintenanceTexts(messages).of(ReleasedForecasts.decode(plan));
         return new PlanSheet(
                 sheet.title(),

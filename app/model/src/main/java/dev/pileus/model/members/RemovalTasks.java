@@ -8,7 +8,6 @@ import dev.pileus.model.internal.expected.ExpectedMaintenance;
 import dev.pileus.model.internal.members.ExpectedRemoval;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
-import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.readback.ResultReport.Verdict;
 import dev.pileus.model.internal.readback.UnknownResultException;
 import dev.pileus.model.internal.steps.ContextTask;
@@ -20,7 +19,6 @@ import dev.pileus.model.plan.VolumeMove;
 import dev.pileus.model.plan.internal.ReleasedForecasts;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 
 /// The steps of a [MemberRemoval] that do not concern Ceph.
@@ -40,7 +38,9 @@ final class RemovalTasks {
         @Override
         public void run(StepContext context) {
             var readBack = context.readBack();
-            var announced = MaintenancePlan.announcedIn(MaintenanceTexts.cautions(ReleasedForecasts.decode(plan)));
+            var announced =
+                    MaintenancePlan.announcedIn(
+                            MaintenanceTexts.cautions(ReleasedForecasts.decode(plan)));
             // The member's status and the votes change again with the removal.
             var expected =
                     readBack.withBaselines(
@@ -102,8 +102,7 @@ final class RemovalTasks {
 
         /// Throws unless the member has left. The plan's own read-back checks the votes afterwards.
         private void awaitAbsence(StepContext context, ClientException lost) {
-            var readBack =
-                    new ReadBack(context.server(), context.stopped(), _ -> {}, new HashMap<>());
+            var readBack = context.readBack().separate();
             readBack.expect(List.of(ExpectedRemoval.withoutVotes(member)));
             var verdict = readBack.confirm().verdict();
             if (verdict == Verdict.DIFFERS) {

@@ -15,7 +15,6 @@ import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.Logins;
 import dev.pileus.model.connections.internal.WorkEvents;
@@ -25,6 +24,7 @@ import dev.pileus.model.health.HealthChecks;
 import dev.pileus.model.internal.connections.Troubles;
 import dev.pileus.model.internal.maintenance.DisplacedInstances;
 import dev.pileus.model.internal.maintenance.LeaderHeartbeat;
+import dev.pileus.model.internal.readback.Poller;
 import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.readback.ResultReport;
 import dev.pileus.model.internal.readiness.InstanceCommand;
@@ -32,6 +32,8 @@ import dev.pileus.model.internal.readiness.ReadinessCheck;
 import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.internal.state.RunProgress;
+import dev.pileus.model.internal.steps.PlanRuns;
+import dev.pileus.model.internal.steps.RunResult;
 import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.rolling.VersionBoard.Standing;
 import dev.pileus.model.rolling.internal.HostInquiry;
@@ -44,7 +46,6 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -281,10 +282,11 @@ final class ApiClusterAccess implements ClusterAccess {
     }
 
     @Override
-    public Future<Outcome> start(MaintenancePlan plan, boolean production) {
+    public Future<RunResult> start(MaintenancePlan plan, boolean production) {
         // The run has already compared the plan's cautions with the accepted ones.
         var consent = consent(Consent.to(plan), production);
-        return inBackground(plan.plan().member(), () -> runner.run(plan, consent, new Unshown()));
+        return inBackground(
+                plan.plan().member(), () -> PlanRuns.run(runner, plan, consent, new Unshown()));
     }
 
     @Override
@@ -294,10 +296,10 @@ final class ApiClusterAccess implements ClusterAccess {
                 () -> {
                     var reading =
                             new ReadBack(
-                                    api,
-                                    Thread.currentThread()::isInterrupted,
-                                    _ -> {},
-                                    new HashMap<>());
+                                    new Poller(
+                                            api,
+                                            Poller.Timer.SYSTEM,
+                                            Thread.currentThread()::isInterrupted));
                     reading.expect(report.postconditions());
                     return reading.confirm(report.completed());
                 });

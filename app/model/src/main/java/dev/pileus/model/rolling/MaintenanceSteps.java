@@ -3,10 +3,9 @@ package dev.pileus.model.rolling;
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.client.login.internal.LoginProblem;
-import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.internal.forecast.start.MaintenanceForecast;
 import dev.pileus.model.internal.maintenance.DisplacedInstances;
-import dev.pileus.model.internal.readback.ResultReport;
+import dev.pileus.model.internal.steps.RunResult;
 import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.plan.internal.ReleasedForecasts;
@@ -45,7 +44,7 @@ final class MaintenanceSteps implements AutoCloseable {
     private final ReplicaGate replicas;
 
     /// The evacuation or restore that this console has started, kept until its end is recorded.
-    private Optional<Future<Outcome>> own = Optional.empty();
+    private Optional<Future<RunResult>> own = Optional.empty();
 
     /// When the current restore was first refused because the member was still starting.
     private Optional<Instant> startingSince = Optional.empty();
@@ -81,8 +80,8 @@ final class MaintenanceSteps implements AutoCloseable {
                     member,
                     Optional.of(Phrase.verbatim(operation.exceptionNow().toString())));
         }
-        var outcome = operation.resultNow();
-        var report = ResultReport.in(outcome.remarks());
+        var outcome = operation.resultNow().outcome();
+        var report = operation.resultNow().report();
         if (report.isPresent()) {
             if (!results.passes(step, member, report.get())) {
                 return false;

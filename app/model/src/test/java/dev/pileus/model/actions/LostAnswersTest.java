@@ -218,7 +218,7 @@ class LostAnswersTest {
 
     private PlanEnding run(StepPlan plan) {
         try (var client = server.client()) {
-            return new FakeTimer().during(() -> PlanEnding.of(client, plan));
+            return PlanEnding.of(new FakeTimer().runner(client), plan);
         }
     }
 

@@ -7,7 +7,9 @@ import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
+import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.internal.readback.ResultReport;
+import dev.pileus.model.internal.steps.PlanRuns;
 import dev.pileus.model.text.Phrase;
 import java.util.Optional;
 
@@ -17,14 +19,19 @@ import java.util.Optional;
 /// @param verdict that of the read-back; empty if a step has failed
 public record PlanEnding(boolean completed, Optional<ResultReport.Verdict> verdict, String text) {
     static PlanEnding of(ServerApi server, PlannedChange plan) {
+        return of(new PlanRunner(server, () -> ConnectionMark.NONE), plan);
+    }
+
+    static PlanEnding of(PlanRunner runner, PlannedChange plan) {
         try {
-            var runner = new PlanRunner(server, () -> ConnectionMark.NONE);
-            var outcome = runner.run(plan, Consent.to(plan), new Unobserved());
-            var report = ResultReport.in(outcome.remarks());
+            var result = PlanRuns.run(runner, plan, Consent.to(plan), new Unobserved());
+            var outcome = result.outcome();
+            var report = result.report();
             return new PlanEnding(
                     outcome.isDone() || report.isPresent(),
                     report.map(ResultReport::verdict),
                     report.map(ResultReport::problems)
+                            .map(problems -> problems.stream().map(ResultFinding::remark).toList())
                             .map(Object::toString)
                             .orElse(outcome.remarks().toString()));
         } catch (ClientException failed) {

@@ -7,17 +7,16 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.client.ServerClient;
 import dev.pileus.model.change.PlanSheet.State;
 import dev.pileus.model.change.PlannedChange.FollowUp;
-import dev.pileus.model.change.PlannedChange.Outcome;
-import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.internal.expected.Recheck;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.FakeTimer;
 import dev.pileus.model.internal.readback.Postcondition;
-import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.readback.Reading;
 import dev.pileus.model.internal.readback.ResultFinding;
-import dev.pileus.model.internal.readback.ResultReport;
 import dev.pileus.model.internal.readback.ResultReport.Verdict;
+import dev.pileus.model.internal.steps.ContextTask;
+import dev.pileus.model.internal.steps.PlanRuns;
+import dev.pileus.model.internal.steps.RunResult;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -44,8 +43,8 @@ class ReadBackTest {
             ResultFinding.differs(Phrase.verbatim("web is stopped."), Phrase.verbatim("Start it."));
 
     private final ServerClient server = ServerClient.open(ClientSettings.unix(Path.of("/nowhere")));
-    private final PlanRunner runner = new PlanRunner(server, () -> ConnectionMark.NONE);
     private final FakeTimer timer = new FakeTimer();
+    private final PlanRunner runner = timer.runner(server);
     private final AtomicInteger sent = new AtomicInteger();
     private final List<String> told = new ArrayList<>();
     private Map<Object, State> earlier = Map.of();
@@ -58,44 +57,44 @@ class ReadBackTest {
 
     @Test
     void aResultThatHoldsIsDoneAndSaysSo() {
-        var outcome = run(plan(_ -> ResultFinding.holds()));
+        var result = run(plan(_ -> ResultFinding.holds()));
 
-        assertThat(outcome.isDone()).isTrue();
-        assertThat(verdict(outcome)).isEqualTo(Verdict.AS_PLANNED);
-        assertThat(texts(outcome)).containsExactly("Done.", "The result is as planned. web runs.");
+        assertThat(result.outcome().isDone()).isTrue();
+        assertThat(verdict(result)).isEqualTo(Verdict.AS_PLANNED);
+        assertThat(texts(result)).containsExactly("Done.", "The result is as planned. web runs.");
     }
 
     @Test
     void aHarmlessDifferenceIsOnlyNoted() {
-        var outcome = run(plan(_ -> ResultFinding.noted(Phrase.verbatim("web is on m3."))));
+        var result = run(plan(_ -> ResultFinding.noted(Phrase.verbatim("web is on m3."))));
 
-        assertThat(outcome.isDone()).isTrue();
-        assertThat(outcome.remarks().getFirst().tone()).isEqualTo(Tone.CAUTION);
-        assertThat(texts(outcome).getFirst()).isEqualTo("Done. web is on m3.");
+        assertThat(result.outcome().isDone()).isTrue();
+        assertThat(result.outcome().remarks().getFirst().tone()).isEqualTo(Tone.CAUTION);
+        assertThat(texts(result).getFirst()).isEqualTo("Done. web is on m3.");
     }
 
     @Test
     void aDefiniteDifferenceIsNotDoneAtOnceAndKeepsTheUndo() {
-        var outcome = run(plan(_ -> STOPPED));
+        var result = run(plan(_ -> STOPPED));
 
-        assertThat(outcome.isDone()).isFalse();
-        assertThat(verdict(outcome)).isEqualTo(Verdict.DIFFERS);
-        assertThat(texts(outcome))
+        assertThat(result.outcome().isDone()).isFalse();
+        assertThat(verdict(result)).isEqualTo(Verdict.DIFFERS);
+        assertThat(texts(result))
                 .containsExactly("1 result differs from the plan. web is stopped. Start it.");
-        assertThat(outcome.followUp()).isPresent();
+        assertThat(result.outcome().followUp()).isPresent();
         assertThat(timer.now()).isZero();
     }
 
     @Test
     void anOpenFindingIsReadAgainUntilItHolds() {
-        var outcome =
+        var result =
                 run(
                         plan(now ->
                                 now.sinceChange().toSeconds() < 2
                                         ? STOPPED.soFar()
                                         : ResultFinding.holds()));
 
-        assertThat(verdict(outcome)).isEqualTo(Verdict.AS_PLANNED);
+        assertThat(verdict(result)).isEqualTo(Verdict.AS_PLANNED);
         assertThat(timer.now()).isBetween(Duration.ofSeconds(2), Duration.ofMillis(2400));
     }
 
@@ -115,15 +114,15 @@ class ReadBackTest {
 
     @Test
     void aServerThatDoesNotAnswerConfirmsNothing() {
-        var outcome =
+        var result =
                 run(
                         plan(now ->
                                 now.server().members().list().isEmpty()
                                         ? STOPPED
                                         : ResultFinding.holds()));
 
-        assertThat(outcome.isDone()).isFalse();
-        assertThat(verdict(outcome)).isEqualTo(Verdict.NOT_CONFIRMED);
+        assertThat(result.outcome().isDone()).isFalse();
+        assertThat(verdict(result)).isEqualTo(Verdict.NOT_CONFIRMED);
     }
 
     @Test
@@ -152,7 +151,7 @@ class ReadBackTest {
                 };
         var plan = new Sample(List.of(step("a", new Send(sent, List.of(stated)))));
         var first = run(plan);
-        earlier = first.states();
+        earlier = first.outcome().states();
 
         var second = run(plan);
 
@@ -176,17 +175,23 @@ class ReadBackTest {
                         List.of(
                                 step("create", new Send(sent, List.of(stated))),
                                 step("start", start)));
-        earlier = run(plan).states();
+        earlier = run(plan).outcome().states();
         mended.set(true);
 
-        assertThat(run(plan).isDone()).isTrue();
+        assertThat(run(plan).outcome().isDone()).isTrue();
         assertThat(sent).hasValue(1);
     }
 
     @Test
     void aRetryKeepsWhatASkippedStepHadFoundByItself() {
-        var plan = new Sample(List.of(step("a", _ -> ReadBack.current().found(STOPPED))));
-        earlier = run(plan).states();
+        var plan =
+                new Sample(
+                        List.of(
+                                step(
+                                        "a",
+                                        (ContextTask)
+                                                context -> context.readBack().found(STOPPED))));
+        earlier = run(plan).outcome().states();
 
         assertThat(verdict(run(plan))).isEqualTo(Verdict.DIFFERS);
     }
@@ -201,7 +206,7 @@ class ReadBackTest {
 
         assertThat(Recheck.suits(first)).isTrue();
         assertThat(texts(second)).containsExactly("Done.", "The result is as planned. web runs.");
-        assertThat(second.followUp()).isPresent();
+        assertThat(second.outcome().followUp()).isPresent();
         assertThat(sent).hasValue(1);
     }
 
@@ -249,7 +254,7 @@ class ReadBackTest {
                         .mapToObj(index -> step("s" + index, new Send(sent, List.of(check))))
                         .toList();
 
-        assertThat(run(new Sample(steps)).isDone()).isTrue();
+        assertThat(run(new Sample(steps)).outcome().isDone()).isTrue();
         assertThat(reads).hasValue(1);
     }
 
@@ -264,32 +269,34 @@ class ReadBackTest {
                     throw new StepPlan.FailedException(Phrase.verbatim("Failed."), NOTHING);
                 };
 
-        var outcome =
+        var result =
                 run(new Sample(List.of(step("a", new Send(sent, checks)), step("b", failing))));
 
-        assertThat(texts(outcome)).containsExactly("Failed.", "web is stopped. Start it.");
-        assertThat(ResultReport.in(outcome.remarks())).isEmpty();
+        assertThat(texts(result)).containsExactly("Failed.", "web is stopped. Start it.");
+        assertThat(result.report()).isEmpty();
         assertThat(timer.now()).isZero();
     }
 
     @Test
     void aPlanThatStatesNothingKeepsItsOutcome() {
-        var outcome = run(new Sample(List.of(step("a", _ -> sent.incrementAndGet()))));
+        var result = run(new Sample(List.of(step("a", _ -> sent.incrementAndGet()))));
 
-        assertThat(outcome.isDone()).isTrue();
-        assertThat(texts(outcome)).containsExactly("Done.");
+        assertThat(result.outcome().isDone()).isTrue();
+        assertThat(texts(result)).containsExactly("Done.");
     }
 
-    private Outcome run(PlannedChange plan) {
-        return timer.during(() -> runner.run(plan, Consent.NONE, new Attempt()));
+    private RunResult run(PlannedChange plan) {
+        return PlanRuns.run(runner, plan, Consent.NONE, new Attempt());
     }
 
-    private static Verdict verdict(Outcome outcome) {
-        return ResultReport.in(outcome.remarks()).orElseThrow().verdict();
+    private static Verdict verdict(RunResult result) {
+        return result.report().orElseThrow().verdict();
     }
 
-    private static List<String> texts(Outcome outcome) {
-        return outcome.remarks().stream().map(one -> ENGLISH.text(one.sentences())).toList();
+    private static List<String> texts(RunResult result) {
+        return result.outcome().remarks().stream()
+                .map(one -> ENGLISH.text(one.sentences()))
+                .toList();
     }
 
     private Sample plan(Function<Reading, ResultFinding> check) {

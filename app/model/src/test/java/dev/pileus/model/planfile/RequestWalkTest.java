@@ -25,6 +25,7 @@ import dev.pileus.model.internal.readback.FakeTimer;
 import dev.pileus.model.internal.state.IdentityView;
 import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.internal.state.RunProgress.Stage;
+import dev.pileus.model.internal.steps.PlanRuns;
 import dev.pileus.model.internal.wiring.Contexts;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.planfile.RequestHarms.Harm;
@@ -210,13 +211,9 @@ class RequestWalkTest {
                 var events = new ArrayList<String>();
                 connection.workEvents().subscribe(event -> events.add(event.action()));
                 var plan = plan(sample);
-                var runner = PlanRunner.of(connection);
+                var runner = PlanRuns.withTimer(PlanRunner.of(connection), new FakeTimer());
 
-                var failure =
-                        new FakeTimer()
-                                .during(() ->
-                                        catchThrowable(
-                                                () -> runner.runOrThrow(plan, Consent.to(plan))));
+                var failure = catchThrowable(() -> runner.runOrThrow(plan, Consent.to(plan)));
 
                 assertThat(failure)
                         .isInstanceOfAny(

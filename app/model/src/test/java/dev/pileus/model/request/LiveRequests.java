@@ -13,6 +13,9 @@ import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Planner;
+import dev.pileus.model.internal.readback.Poller;
+import dev.pileus.model.internal.steps.PlanRuns;
+import dev.pileus.model.internal.steps.RunResult;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.store.ClientSource;
 import dev.pileus.model.store.ClusterImage;
@@ -69,6 +72,15 @@ final class LiveRequests implements AutoCloseable, PlannedChange.Progress {
 
     Outcome attempt(PlannedChange plan) {
         return attempt(plan, this);
+    }
+
+    RunResult result(PlannedChange plan) {
+        return result(plan, Poller.Timer.SYSTEM);
+    }
+
+    RunResult result(PlannedChange plan, Poller.Timer timer) {
+        var runner = PlanRuns.withTimer(new PlanRunner(client, () -> ConnectionMark.NONE), timer);
+        return PlanRuns.run(runner, plan, Consent.to(plan), this);
     }
 
     Outcome attempt(PlannedChange plan, PlannedChange.Progress progress) {

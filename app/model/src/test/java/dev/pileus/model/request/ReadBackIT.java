@@ -4,12 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.Instance;
-import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.internal.readback.FakeTimer;
 import dev.pileus.model.internal.readback.Poller;
-import dev.pileus.model.internal.readback.ReadBack;
-import dev.pileus.model.internal.readback.ResultReport;
 import dev.pileus.model.internal.readback.ResultReport.Verdict;
+import dev.pileus.model.internal.steps.RunResult;
 import dev.pileus.model.members.InstanceMove;
 import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.plan.EvacuationMode;
@@ -42,19 +40,19 @@ class ReadBackIT {
                 var console = new LiveRequests(Peers.overSocket(cluster, "m1"))) {
             publishWebOnM1(cluster);
 
-            var away = console.attempt(moveWithoutForecast(console, "m1", "m2"));
+            var away = console.result(moveWithoutForecast(console, "m1", "m2"));
             assertThat(verdict(away)).isEqualTo(Verdict.DIFFERS);
-            assertThat(LiveRequests.said(away.remarks()))
+            assertThat(LiveRequests.said(away.outcome().remarks()))
                     .startsWith(
                             "1 result differs from the plan. 192.0.2.7:80/tcp no longer leads to"
                                     + " web: it is published on m1, and web is on m2.");
-            assertThat(away.followUp()).isPresent();
+            assertThat(away.outcome().followUp()).isPresent();
 
-            var home = console.attempt(moveWithoutForecast(console, "m2", "m1"));
+            var home = console.result(moveWithoutForecast(console, "m2", "m1"));
             assertThat(verdict(home)).isEqualTo(Verdict.AS_PLANNED);
 
-            var evacuated = console.attempt(evacuationWithoutForecast(console));
-            assertThat(ResultReport.in(evacuated.remarks()).orElseThrow().problems())
+            var evacuated = console.result(evacuationWithoutForecast(console));
+            assertThat(evacuated.report().orElseThrow().problems())
                     .singleElement()
                     .satisfies(one ->
                             assertThat(PlanCase.ENGLISH.text(one.text()))
@@ -64,15 +62,16 @@ class ReadBackIT {
             console.awaitImage(image ->
                     image.member("m1").orElseThrow().member().status().equals("Evacuated")
                             && image.operations().stream().allMatch(one -> one.isFinished()));
-            var restored = console.run(new MemberRequest.Restore("m1", RestoreMode.EVERYTHING, ""));
+            var restored =
+                    console.result(
+                            console.plan(
+                                    new MemberRequest.Restore("m1", RestoreMode.EVERYTHING, "")));
             assertThat(verdict(restored)).isEqualTo(Verdict.AS_PLANNED);
 
             var move = moveWithoutForecast(console, "m1", "m2");
-            var exited =
-                    ScopedValue.where(ReadBack.TIMER, new InitExits(cluster))
-                            .call(() -> console.attempt(move));
+            var exited = console.result(move, new InitExits(cluster));
             assertThat(verdict(exited)).isEqualTo(Verdict.DIFFERS);
-            assertThat(LiveRequests.said(exited.remarks()))
+            assertThat(LiveRequests.said(exited.outcome().remarks()))
                     .contains("web is stopped, though it should run.");
         }
     }
@@ -136,9 +135,9 @@ class ReadBackIT {
                 commands(console));
     }
 
-    private static Verdict verdict(Outcome outcome) {
-        var report = ResultReport.in(outcome.remarks());
-        assertThat(report).as(LiveRequests.said(outcome.remarks())).isPresent();
+    private static Verdict verdict(RunResult result) {
+        var report = result.report();
+        assertThat(report).as(LiveRequests.said(result.outcome().remarks())).isPresent();
         return report.orElseThrow().verdict();
     }
 

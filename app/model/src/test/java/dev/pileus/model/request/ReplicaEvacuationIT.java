@@ -121,8 +121,11 @@ class ReplicaEvacuationIT {
             assertThat(cautionsOfMove(console, "db2", "db3")).contains("is known to be ready");
             assertThat(cautionsOfMove(console, "db3")).doesNotContain("interrupt");
             awaitRunning(console, "m2");
-            var evacuated = console.run(EVACUATE);
-            assertThat(ResultReport.in(evacuated.remarks()).orElseThrow().isAsPlanned()).isTrue();
+            var evacuated = console.result(console.plan(EVACUATE));
+            assertThat(evacuated.report())
+                    .as(LiveRequests.said(evacuated.outcome().remarks()))
+                    .map(ResultReport::isAsPlanned)
+                    .contains(true);
             assertThat(instances(cluster))
                     .isEqualTo("db1,RUNNING,m2\ndb2,RUNNING,m3\ndb3,RUNNING,m2");
         }

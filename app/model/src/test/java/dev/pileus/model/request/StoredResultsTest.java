@@ -9,11 +9,9 @@ import dev.pileus.client.ServerClient;
 import dev.pileus.model.access.ClientRevocation;
 import dev.pileus.model.actions.Script;
 import dev.pileus.model.change.Consent;
-import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.config.ConfigSave;
-import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.definitions.DefinitionDeletion;
 import dev.pileus.model.definitions.DefinitionPlan;
 import dev.pileus.model.definitions.DefinitionRequest;
@@ -22,6 +20,7 @@ import dev.pileus.model.instances.InstanceEdit;
 import dev.pileus.model.internal.readback.FakeTimer;
 import dev.pileus.model.internal.readback.ResultReport;
 import dev.pileus.model.internal.readback.ResultReport.Verdict;
+import dev.pileus.model.internal.steps.PlanRuns;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.settings.SettingChange;
 import dev.pileus.model.settings.SettingsPlan;
@@ -258,12 +257,10 @@ class StoredResultsTest implements PlannedChange.Progress {
 
     /// Runs a plan that must end with a verdict, and returns its remarks.
     private String said(Verdict verdict, PlannedChange plan) {
-        var runner = new PlanRunner(client, () -> ConnectionMark.NONE);
-        var outcome = new FakeTimer().during(() -> runner.run(plan, Consent.to(plan), this));
+        var result = PlanRuns.run(new FakeTimer().runner(client), plan, Consent.to(plan), this);
+        var outcome = result.outcome();
         var said = LiveRequests.said(outcome.remarks());
-        assertThat(ResultReport.in(outcome.remarks()).map(ResultReport::verdict))
-                .as(said)
-                .contains(verdict);
+        assertThat(result.report().map(ResultReport::verdict)).as(said).contains(verdict);
         assertThat(outcome.isDone()).isEqualTo(verdict == Verdict.AS_PLANNED);
         return said;
     }

@@ -8,7 +8,6 @@ import dev.pileus.model.internal.definitions.ResourceDeletion;
 import dev.pileus.model.internal.edits.SharedEdit;
 import dev.pileus.model.internal.edits.SharedWrite;
 import dev.pileus.model.internal.readback.ResultFinding;
-import dev.pileus.model.internal.readback.ResultReport;
 import dev.pileus.model.internal.resource.Editable;
 import dev.pileus.model.internal.resource.KindReview;
 import dev.pileus.model.plan.StockCommands;
@@ -23,9 +22,10 @@ record StoredSession(LiveRequests console, SoftAssertions softly) {
     static final StockCommands COMMANDS = new StockCommands(Product.INCUS, "");
 
     void run(PlannedChange plan) {
-        var outcome = console.attempt(plan);
+        var result = console.result(plan);
+        var outcome = result.outcome();
         softly.assertThat(
-                        ResultReport.in(outcome.remarks()).stream()
+                        result.report().stream()
                                 .flatMap(report -> report.findings().stream())
                                 .map(ResultFinding::kind)
                                 .distinct())

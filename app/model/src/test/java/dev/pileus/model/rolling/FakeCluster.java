@@ -12,6 +12,7 @@ import dev.pileus.model.internal.readiness.InstanceCommand;
 import dev.pileus.model.internal.readiness.ReadinessCheck;
 import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.internal.state.RunProgress;
+import dev.pileus.model.internal.steps.RunResult;
 import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.FakeCeph;
@@ -290,7 +291,7 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
     }
 
     @Override
-    public synchronized Future<Outcome> start(MaintenancePlan plan, boolean production) {
+    public synchronized Future<RunResult> start(MaintenancePlan plan, boolean production) {
         var member = plan.plan().member();
         boolean leaves = plan.plan() instanceof EvacuationPlan;
         act(leaves ? Step.EVACUATE : Step.RESTORE, member);
@@ -298,14 +299,14 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
         if (!leaves && restoreRefusal.isPresent()) {
             var refusal = new Remark(Tone.DANGER, Phrase.verbatim(restoreRefusal.get()));
             return CompletableFuture.completedFuture(
-                    new Outcome(false, List.of(refusal), Map.of(), Optional.empty()));
+                    RunResult.of(new Outcome(false, List.of(refusal), Map.of(), Optional.empty())));
         }
         expect(
                 leaves != evacuated.contains(member) && !down.contains(member),
                 "wrong state of " + member);
         underway.put(member, (leaves ? "Evacuating" : "Restoring") + " cluster member");
         evacuated.add(member);
-        var result = new CompletableFuture<Outcome>();
+        var result = new CompletableFuture<RunResult>();
         after(
                 2,
                 () -> {
@@ -316,10 +317,9 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
                     }
                     var remark =
                             new Remark(Tone.NEUTRAL, Phrase.verbatim(fails ? "disk full" : "done"));
-                    var report = readBack(remark);
-                    boolean done = !fails && report.isAsPlanned();
+                    var own = new Outcome(!fails, List.of(remark), Map.of(), Optional.empty());
                     result.complete(
-                            new Outcome(done, report.remarks(), Map.of(), Optional.empty()));
+                            fails ? RunResult.of(own) : RunResult.completed(own, readBack(remark)));
                 });
         return result;
     }

@@ -78,6 +78,12 @@ public final class ExpectedInstance implements Postcondition {
     }
 
     @Override
+    public ResultFinding attribute(ResultFinding finding) {
+        var key = goal.key();
+        return finding.about(key.project(), key.name()).inRow(key);
+    }
+
+    @Override
     public Duration settling() {
         return goal.power() == Power.DOWN ? Duration.ZERO : terms.settling().get();
     }
@@ -116,7 +122,8 @@ public final class ExpectedInstance implements Postcondition {
             var gone = Phrase.of("plan.result.gone", title(), 1);
             return goal.power() == Power.ANY && before != null && before.instance().ephemeral()
                     ? ResultFinding.noted(gone)
-                    : ResultFinding.differs(gone, Phrase.of("readback.gone.remedy"));
+                    : ResultFinding.differs(gone, Phrase.of("readback.gone.remedy"))
+                            .downIf(goal.power() == Power.UP);
         }
         var instance = found.get();
         if (instance.statusCode() == StatusCode.ERROR) {
@@ -128,7 +135,9 @@ public final class ExpectedInstance implements Postcondition {
             return placed;
         }
         if (!instance.isRunning() && instance.statusCode() != StatusCode.FROZEN) {
-            return ExpectedStatus.differs(instance, expected()).soFar();
+            return ExpectedStatus.differs(instance, expected())
+                    .downIf(goal.power() == Power.UP)
+                    .soFar();
         }
         if (now.sinceChange().compareTo(settling()) < 0 || hasLostInit(instance, now)) {
             return ResultFinding.notConfirmed(expected(), Phrase.of("readback.reading")).soFar();
@@ -161,8 +170,9 @@ public final class ExpectedInstance implements Postcondition {
             case AS_PLANNED -> ResultFinding.holds();
             case LEFT_STOPPED ->
                     ResultFinding.differs(
-                            Phrase.of("readback.leftStopped", title()),
-                            Phrase.of("readback.leftStopped.remedy"));
+                                    Phrase.of("readback.leftStopped", title()),
+                                    Phrase.of("readback.leftStopped.remedy"))
+                            .downIf(true);
             case STILL_RUNS -> ResultFinding.noted(Phrase.of("readback.stillRuns", title(), at));
             case ELSEWHERE, NOT_MOVED -> {
                 boolean stays = match == Match.NOT_MOVED;

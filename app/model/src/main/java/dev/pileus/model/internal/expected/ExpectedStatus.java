@@ -25,12 +25,18 @@ public record ExpectedStatus(InstanceKey key, int status) implements Postconditi
     }
 
     @Override
+    public ResultFinding attribute(ResultFinding finding) {
+        return finding.about(key.project(), key.name());
+    }
+
+    @Override
     public ResultFinding check(Reading now) {
         var found = new InstanceReads(now).instance(key);
         if (found.isEmpty()) {
             var gone = Phrase.of("plan.result.gone", key.title(), 1);
             return status != StatusCode.STOPPED
                     ? ResultFinding.differs(gone, Phrase.of("readback.gone.remedy"))
+                            .downIf(status == StatusCode.RUNNING)
                     : ResultFinding.holds(gone);
         }
         var instance = found.get();
@@ -39,7 +45,7 @@ public record ExpectedStatus(InstanceKey key, int status) implements Postconditi
         }
         return instance.statusCode() == StatusCode.ERROR
                 ? unknown(instance).soFar()
-                : differs(instance, expected()).soFar();
+                : differs(instance, expected()).downIf(status == StatusCode.RUNNING).soFar();
     }
 
     static ResultFinding differs(Instance instance, Phrase expected) {

@@ -3,8 +3,8 @@ package dev.pileus.model.internal.expected;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.internal.readback.ResultReport;
 import dev.pileus.model.internal.steps.PlanRuns;
+import dev.pileus.model.internal.steps.RunResult;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.Optional;
@@ -12,20 +12,20 @@ import java.util.stream.Collectors;
 
 /// Reads the results of a completed plan back again, and sends no change.
 ///
-/// @param outcome that of the run whose results differed or were not confirmed
-public record Recheck(PlannedChange change, Outcome outcome) implements PlannedChange {
+/// @param result that of the run whose results differed or were not confirmed
+public record Recheck(PlannedChange change, RunResult result) implements PlannedChange {
     public Recheck {
         change = checkedBy(change).orElse(change);
     }
 
     /// Returns whether a plan has completed, and only its read-back keeps it from being done.
-    public static boolean suits(Outcome outcome) {
-        return !outcome.isDone() && ResultReport.in(outcome.remarks()).isPresent();
+    public static boolean suits(RunResult result) {
+        return !result.outcome().isDone() && result.report().isPresent();
     }
 
     /// Returns the retry that an outcome allows; empty unless it [#suits].
-    public static Optional<Recheck> of(PlannedChange change, Outcome outcome) {
-        return suits(outcome) ? Optional.of(new Recheck(change, outcome)) : Optional.empty();
+    public static Optional<Recheck> of(PlannedChange change, RunResult result) {
+        return suits(result) ? Optional.of(new Recheck(change, result)) : Optional.empty();
     }
 
     /// Returns the plan whose results a recheck reads; empty for any other plan.
@@ -46,7 +46,8 @@ public record Recheck(PlannedChange change, Outcome outcome) implements PlannedC
     /// Keeps the undo, but no other offer or row state of the first run, which may be outdated.
     @Override
     public Outcome run(PlanRunner.Permit permit, Progress progress) {
-        var report = ResultReport.in(outcome.remarks()).orElseThrow();
+        var outcome = result.outcome();
+        var report = result.report().orElseThrow();
         PlanRuns.readBack(permit).expect(report.postconditions());
         return new Outcome(
                 true,

@@ -79,7 +79,8 @@ public final class InstanceStop {
             }
         }
         var finding = ResultFinding.differs(forced(limit), Phrase.of("pause.forced.advice"));
-        context.readBack().found(finding);
+        context.readBack()
+                .found(finding.about(limit.instance().project(), limit.instance().name()));
     }
 
     /// Stops an instance at once and waits for that.

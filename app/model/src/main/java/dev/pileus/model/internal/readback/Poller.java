@@ -121,7 +121,8 @@ public record Poller(@Nullable ServerApi server, Timer timer, BooleanSupplier st
     private static ResultFinding check(
             Postcondition postcondition, Reading reading, Duration waited) {
         try {
-            return postcondition.check(reading).orText(postcondition.expected());
+            return postcondition.attribute(
+                    postcondition.check(reading).orText(postcondition.expected()));
         } catch (ClientException failure) {
             var finding = unread(postcondition, Phrase.verbatim(failure.reason()));
             return mayPass(failure) && waited.compareTo(UNREADABLE) < 0 ? finding.soFar() : finding;
@@ -141,8 +142,9 @@ public record Poller(@Nullable ServerApi server, Timer timer, BooleanSupplier st
     }
 
     static ResultFinding unread(Postcondition postcondition, Phrase reason) {
-        return ResultFinding.notConfirmed(
-                Phrase.of("readback.unread", postcondition.expected()), reason);
+        return postcondition.attribute(
+                ResultFinding.notConfirmed(
+                        Phrase.of("readback.unread", postcondition.expected()), reason));
     }
 
     /// Reads the baselines of postconditions, and returns what to check after the change.
@@ -178,11 +180,44 @@ public record Poller(@Nullable ServerApi server, Timer timer, BooleanSupplier st
         }
 
         @Override
+        public ResultFinding attribute(ResultFinding finding) {
+            return stated.attribute(finding);
+        }
+
+        @Override
         public ResultFinding check(Reading now) {
             var finding = stated.check(now);
             return finding.isProblem()
                     ? finding
                     : unread(stated, Phrase.of("readback.noBaseline", reason));
+        }
+    }
+
+    /// A postcondition of a completed step, whose finding concerns the step's row.
+    record OfStep(Object step, Postcondition stated) implements Postcondition {
+        @Override
+        public Phrase expected() {
+            return stated.expected();
+        }
+
+        @Override
+        public ResultFinding check(Reading now) {
+            return stated.check(now);
+        }
+
+        @Override
+        public ResultFinding attribute(ResultFinding finding) {
+            return stated.attribute(finding).inRow(step);
+        }
+
+        @Override
+        public Duration settling() {
+            return stated.settling();
+        }
+
+        @Override
+        public Duration timeout() {
+            return stated.timeout();
         }
     }
 

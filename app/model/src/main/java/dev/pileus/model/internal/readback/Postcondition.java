@@ -22,6 +22,11 @@ public interface Postcondition {
         return this;
     }
 
+    /// Adds to a finding of this postcondition which instance and row it concerns.
+    default ResultFinding attribute(ResultFinding finding) {
+        return finding;
+    }
+
     /// Returns how long after its step the result cannot hold yet, so that no round is spent on it.
     default Duration settling() {
         return Duration.ZERO;

@@ -1,12 +1,11 @@
 package dev.pileus.model.internal.readback;
 
-import dev.pileus.client.ServerApi;
 import dev.pileus.model.internal.readback.Poller.Due;
-import dev.pileus.model.internal.readback.Poller.Timer;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +14,6 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -24,8 +22,6 @@ import org.jspecify.annotations.Nullable;
 /// Collects the expected results of one run of a plan, and reads them back. The runner binds it
 /// while the plan runs, so that it reaches the plan through any wrapper. Thread-safe.
 public final class ReadBack {
-    /// Replaces the clock of the runs that start in its scope.
-    public static final ScopedValue<Timer> TIMER = ScopedValue.newInstance();
 
     private static final ScopedValue<ReadBack> CURRENT = ScopedValue.newInstance();
 
@@ -40,16 +36,14 @@ public final class ReadBack {
 
     /// Creates the read-back of one run.
     ///
-    /// @param server null if no postcondition asks one
     /// @param activity is told when the reading starts, and what it waits for
     /// @param completedSteps the postconditions of the steps that earlier attempts have completed,
     ///   with the baselines of that time; this run adds its own
     public ReadBack(
-            @Nullable ServerApi server,
-            BooleanSupplier stopped,
+            Poller poller,
             Consumer<Phrase> activity,
             Map<Object, List<Postcondition>> completedSteps) {
-        this.poller = new Poller(server, TIMER.orElse(Timer.SYSTEM), stopped);
+        this.poller = poller;
         this.activity = activity;
         this.completedSteps = completedSteps;
         this.spentNanos = new AtomicLong();
@@ -57,6 +51,11 @@ public final class ReadBack {
         this.checked = new ConcurrentLinkedQueue<>();
         this.findings = new ConcurrentLinkedQueue<>();
         this.step = null;
+    }
+
+    /// Creates a read-back that belongs to no run.
+    public ReadBack(Poller poller) {
+        this(poller, _ -> {}, new HashMap<>());
     }
 
     private ReadBack(ReadBack run, Object step) {
@@ -91,6 +90,12 @@ public final class ReadBack {
     public ReadBack attempt(Object step) {
         completedSteps.remove(step);
         return new ReadBack(this, step);
+    }
+
+    /// Returns an empty read-back with the same server and clock, whose findings stay out of this
+    /// one.
+    public ReadBack separate() {
+        return new ReadBack(poller);
     }
 
     /// Reads the baselines, before a change; returns what to [#expect] after it. Blocks.
@@ -128,19 +133,24 @@ public final class ReadBack {
     /// a retry.
     public void expect(List<? extends Postcondition> postconditions) {
         var now = poller.timer().now();
-        postconditions.forEach(postcondition -> due.add(new Due(postcondition, now)));
+        var added = step == null ? postconditions : ofStep(step, postconditions);
+        added.forEach(postcondition -> due.add(new Due(postcondition, now)));
         if (step != null && !postconditions.isEmpty()) {
-            completedSteps
-                    .computeIfAbsent(step, _ -> new CopyOnWriteArrayList<>())
-                    .addAll(postconditions);
+            completedSteps.computeIfAbsent(step, _ -> new CopyOnWriteArrayList<>()).addAll(added);
         }
+    }
+
+    private static List<Postcondition> ofStep(Object step, List<? extends Postcondition> stated) {
+        return stated.stream()
+                .<Postcondition>map(postcondition -> new Poller.OfStep(step, postcondition))
+                .toList();
     }
 
     /// Adds the expected results of a step that an earlier attempt has completed.
     ///
     /// @param stated is used if that attempt's baselines are not known
     public void skipped(Object step, List<Postcondition> stated) {
-        expect(List.copyOf(completedSteps.getOrDefault(step, stated)));
+        expect(List.copyOf(completedSteps.getOrDefault(step, ofStep(step, stated))));
     }
 
     /// Adds a finding that the plan has made by itself, such as a comparison of checksums.
@@ -150,7 +160,8 @@ public final class ReadBack {
 
     /// Adds a harmless difference, which alone does not make the plan count as read back.
     public void note(Phrase difference) {
-        findings.add(ResultFinding.noted(difference));
+        var finding = ResultFinding.noted(difference);
+        findings.add(step == null ? finding : finding.inRow(step));
     }
 
     /// Reads back what has been expected so far, and blocks until nothing is open. A plan calls

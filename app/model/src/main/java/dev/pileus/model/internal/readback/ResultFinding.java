@@ -3,14 +3,32 @@ package dev.pileus.model.internal.readback;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
+import java.util.Optional;
 
 /// The result of checking one [Postcondition]. Its texts must hold no secret.
 ///
 /// @param text what was found; for a difference, with the expected and the actual value
 /// @param detail the remedy for a difference, or why the result is not confirmed; may be empty
 /// @param open whether the postcondition is read again, until its timeout makes this finding final
-public record ResultFinding(Kind kind, Phrase text, Phrase detail, boolean open) {
+/// @param instance the instance that it concerns; never one of another cluster than the plan's
+/// @param row the key of the table row that it concerns: a step, or an instance of an evacuation or
+///   restore
+/// @param down whether an instance is known not to run although it should
+public record ResultFinding(
+        Kind kind,
+        Phrase text,
+        Phrase detail,
+        boolean open,
+        Optional<InstanceId> instance,
+        Optional<Object> row,
+        boolean down) {
     private static final Phrase NONE = Phrase.verbatim("");
+
+    public ResultFinding(Kind kind, Phrase text, Phrase detail, boolean open) {
+        this(kind, text, detail, open, Optional.empty(), Optional.empty(), false);
+    }
+
+    public record InstanceId(String project, String name) {}
 
     /// The kinds of findings, the most serious first.
     public enum Kind {
@@ -51,7 +69,20 @@ public record ResultFinding(Kind kind, Phrase text, Phrase detail, boolean open)
 
     /// Returns this finding as one that may still change, such as an address that is not yet there.
     public ResultFinding soFar() {
-        return new ResultFinding(kind, text, detail, true);
+        return new ResultFinding(kind, text, detail, true, instance, row, down);
+    }
+
+    public ResultFinding about(String project, String name) {
+        var id = new InstanceId(project, name);
+        return new ResultFinding(kind, text, detail, open, Optional.of(id), row, down);
+    }
+
+    public ResultFinding inRow(Object key) {
+        return new ResultFinding(kind, text, detail, open, instance, Optional.of(key), down);
+    }
+
+    public ResultFinding downIf(boolean isDown) {
+        return new ResultFinding(kind, text, detail, open, instance, row, isDown);
     }
 
     /// Returns whether the plan does not count as done because of this finding.
@@ -64,6 +95,8 @@ public record ResultFinding(Kind kind, Phrase text, Phrase detail, boolean open)
     }
 
     ResultFinding orText(Phrase expected) {
-        return text.equals(NONE) ? new ResultFinding(kind, expected, detail, open) : this;
+        return text.equals(NONE)
+                ? new ResultFinding(kind, expected, detail, open, instance, row, down)
+                : this;
     }
 }

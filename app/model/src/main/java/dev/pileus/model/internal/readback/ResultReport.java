@@ -1,31 +1,29 @@
 package dev.pileus.model.internal.readback;
 
 import dev.pileus.model.internal.readback.ResultFinding.Kind;
-import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Function;
 
-/// What the read-back of a plan has found. It travels in the plan's outcome as the headline of one
-/// remark, since the released outcome cannot gain a component.
+/// What the read-back of a plan has found.
 ///
 /// @param findings the most serious first
 /// @param postconditions those that were checked, with their baselines, to read them again
 /// @param completed the plan's own remarks
 public record ResultReport(
-        List<ResultFinding> findings, List<Postcondition> postconditions, List<Remark> completed)
-        implements Function<Messages, String> {
+        List<ResultFinding> findings, List<Postcondition> postconditions, List<Remark> completed) {
     private static final int MOST_CONFIRMED = 3;
 
     public ResultReport {
+        // Keeps one of the findings that say the same for several steps.
+        var said = new HashSet<List<Object>>();
         findings =
                 findings.stream()
-                        .distinct()
+                        .filter(finding -> said.add(List.of(finding.kind(), finding.remark())))
                         .sorted(Comparator.comparing(ResultFinding::kind))
                         .toList();
         postconditions = List.copyOf(postconditions);
@@ -38,17 +36,6 @@ public record ResultReport(
         AS_PLANNED,
         DIFFERS,
         NOT_CONFIRMED
-    }
-
-    /// Returns the report in an outcome's remarks; empty if the plan was refused, has failed, or
-    /// states no expected result.
-    public static Optional<ResultReport> in(List<Remark> remarks) {
-        for (var remark : remarks) {
-            if (remark.headline() instanceof Phrase.Told(ResultReport report)) {
-                return Optional.of(report);
-            }
-        }
-        return Optional.empty();
     }
 
     public Verdict verdict() {
@@ -71,13 +58,12 @@ public record ResultReport(
         return findings.stream().filter(ResultFinding::isProblem).toList();
     }
 
-    /// Formats the verdict.
-    @Override
-    public String apply(Messages messages) {
+    /// Returns the verdict in words.
+    public Phrase headline() {
         return switch (verdict()) {
-            case AS_PLANNED -> messages.text("readback.asPlanned");
-            case DIFFERS -> messages.text("readback.differs", of(Kind.DIFFERS).size());
-            case NOT_CONFIRMED -> messages.text("readback.notConfirmed");
+            case AS_PLANNED -> Phrase.of("readback.asPlanned");
+            case DIFFERS -> Phrase.of("readback.differs", of(Kind.DIFFERS).size());
+            case NOT_CONFIRMED -> Phrase.of("readback.notConfirmed");
         };
     }
 
@@ -92,12 +78,12 @@ public record ResultReport(
                 remarks.set(0, withNotes(remarks.getFirst(), notes));
             }
             if (!postconditions.isEmpty()) {
-                remarks.add(new Remark(Tone.OK, new Phrase.Told(this), confirmed()));
+                remarks.add(new Remark(Tone.OK, headline(), confirmed()));
             }
             return remarks;
         }
         var first = problems().getFirst().remark();
-        remarks.add(new Remark(first.tone(), new Phrase.Told(this), first.sentences()));
+        remarks.add(new Remark(first.tone(), headline(), first.sentences()));
         findings.stream()
                 .skip(1)
                 .filter(finding -> finding.kind() != Kind.HOLDS)

@@ -1,9 +1,12 @@
 package dev.pileus.model.internal.steps;
 
+import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.internal.readback.Poller;
 import dev.pileus.model.internal.readback.ReadBack;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
@@ -18,6 +21,10 @@ public final class PlanRuns {
 
     /// The private methods of the runner, which registers them before any runner or permit exists.
     public interface Access {
+        RunResult run(PlanRunner runner, PlannedChange plan, Consent consent, Progress progress);
+
+        PlanRunner withTimer(PlanRunner runner, Poller.Timer timer);
+
         ReadBack readBack(PlanRunner.Permit permit);
 
         Outcome runSteps(
@@ -31,6 +38,17 @@ public final class PlanRuns {
         if (!ACCESS.compareAndSet(null, access)) {
             throw new IllegalStateException("The runner is already registered");
         }
+    }
+
+    /// Works as [PlanRunner#run], and also returns what the read-back has found.
+    public static RunResult run(
+            PlanRunner runner, PlannedChange plan, Consent consent, Progress progress) {
+        return access().run(runner, plan, consent, progress);
+    }
+
+    /// Returns a runner for the same connection whose read-back uses another clock.
+    public static PlanRunner withTimer(PlanRunner runner, Poller.Timer timer) {
+        return access().withTimer(runner, timer);
     }
 
     /// Returns the read-back of the run for which a permit was granted.

@@ -7,9 +7,9 @@ import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.internal.readback.Poller;
 import dev.pileus.model.internal.readback.ReadBack;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.DoubleConsumer;
@@ -29,7 +29,7 @@ public record StepContext(
 
     /// Returns a context for work that cannot be cancelled, and whose findings no plan reports.
     public static StepContext detached(ServerApi server) {
-        var readBack = new ReadBack(server, () -> false, _ -> {}, new HashMap<>());
+        var readBack = new ReadBack(new Poller(server, Poller.Timer.SYSTEM, () -> false));
         return new StepContext(server, () -> false, _ -> {}, readBack);
     }
 

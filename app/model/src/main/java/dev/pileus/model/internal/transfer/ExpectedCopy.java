@@ -36,12 +36,15 @@ record ExpectedCopy(TransferTarget target, Supplier<Optional<ServerApi>> open, P
     private ResultFinding check(ServerApi server, Reading now) {
         var found = there.check(new Reading(server).after(now.sinceChange()));
         return new ResultFinding(
-                found.kind(),
-                found.kind() == ResultFinding.Kind.HOLDS ? expected() : labelled(found.text()),
-                found.kind() == ResultFinding.Kind.DIFFERS
-                        ? Phrase.of("transfer.readback.remedy")
-                        : found.detail(),
-                found.open());
+                        found.kind(),
+                        found.kind() == ResultFinding.Kind.HOLDS
+                                ? expected()
+                                : labelled(found.text()),
+                        found.kind() == ResultFinding.Kind.DIFFERS
+                                ? Phrase.of("transfer.readback.remedy")
+                                : found.detail(),
+                        found.open())
+                .downIf(found.down());
     }
 
     private Phrase labelled(Phrase text) {

@@ -10,6 +10,7 @@ import dev.pileus.model.actions.Script;
 import dev.pileus.model.internal.readback.FakeTimer;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.readback.ReadBack;
+import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.internal.readback.ResultFinding.Kind;
 import dev.pileus.model.plan.EvacuationMode;
 import dev.pileus.model.plan.EvacuationPlan;
@@ -23,7 +24,6 @@ import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -293,6 +293,33 @@ class ExpectedResultsTest {
     }
 
     @Test
+    void aFindingNamesItsInstanceAndItsStepAlsoWhenReadAgain() {
+        is(BARE.on("m2").status(StatusCode.STOPPED));
+        var first = readBack();
+        first.attempt("move").expect(List.of(MOVED));
+        var report = first.confirm();
+        var again = readBack();
+        again.expect(report.postconditions());
+
+        var finding = report.problems().getFirst();
+        assertThat(finding.instance()).contains(new ResultFinding.InstanceId("default", "web"));
+        assertThat(finding.row()).contains("move");
+        assertThat(finding.down()).isTrue();
+        assertThat(again.confirm().findings()).containsExactly(finding);
+    }
+
+    @Test
+    void anInstanceOfASilentMemberIsNamedButNotCalledDown() {
+        is(BARE.on("m2").status(StatusCode.ERROR));
+        var readBack = readBack();
+        readBack.expect(List.of(MOVED));
+
+        var finding = readBack.confirm().problems().getFirst();
+        assertThat(finding.row()).contains(KEY);
+        assertThat(finding.down()).isFalse();
+    }
+
+    @Test
     void anotherTargetIsOnlyNotedForAnEvacuation() {
         var plan = EvacuationPlan.of(three().add(BARE).image(), "m1", EvacuationMode.AUTOMATIC);
         var evacuated = ExpectedMaintenance.of(plan, () -> Duration.ZERO, _ -> false).getLast();
@@ -343,7 +370,7 @@ class ExpectedResultsTest {
     }
 
     private ReadBack readBack() {
-        return timer.during(() -> new ReadBack(client, () -> false, _ -> {}, new HashMap<>()));
+        return timer.readBack(client);
     }
 
     private String after(Postcondition expected, Runnable change) {

@@ -1,15 +1,22 @@
 package dev.pileus.model.internal.readback;
 
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.connections.SavedConnection.ConnectionMark;
+import dev.pileus.model.internal.steps.PlanRuns;
 import java.time.Duration;
-import java.util.function.Supplier;
 
 /// A clock for the read-back that advances only by its pauses, which take no time.
 public final class FakeTimer implements Poller.Timer {
     private volatile Duration now = Duration.ZERO;
 
-    /// Calls `work` with this clock in every plan that it runs.
-    public <T> T during(Supplier<T> work) {
-        return ScopedValue.where(ReadBack.TIMER, this).call(work::get);
+    /// Returns a runner for an unmarked connection that uses this clock.
+    public PlanRunner runner(ServerApi server) {
+        return PlanRuns.withTimer(new PlanRunner(server, () -> ConnectionMark.NONE), this);
+    }
+
+    public ReadBack readBack(ServerApi server) {
+        return new ReadBack(new Poller(server, this, () -> false));
     }
 
     @Override

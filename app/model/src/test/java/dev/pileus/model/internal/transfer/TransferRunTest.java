@@ -19,7 +19,6 @@ import dev.pileus.model.internal.backup.restore.ArchiveImport;
 import dev.pileus.model.internal.backup.restore.ImportTarget;
 import dev.pileus.model.internal.exports.ArchiveSource;
 import dev.pileus.model.internal.readback.FakeTimer;
-import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.internal.transfer.TransferOptions.Kind;
 import dev.pileus.model.internal.transfer.TransferRun.Stage;
@@ -30,7 +29,6 @@ import dev.pileus.model.text.Tone;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -191,10 +189,7 @@ class TransferRunTest {
                     @Override
                     public void tell(Object row, PlanSheet.State state) {}
                 };
-        var readBack =
-                new FakeTimer()
-                        .during(() ->
-                                new ReadBack(sourceClient, () -> false, _ -> {}, new HashMap<>()));
+        var readBack = new FakeTimer().readBack(sourceClient);
         var context = new StepContext(sourceClient, () -> false, _ -> {}, readBack);
         var run =
                 new TransferRun(
