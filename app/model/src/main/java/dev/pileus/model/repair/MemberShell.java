@@ -2,6 +2,7 @@ package dev.pileus.model.repair;
 
 import dev.pileus.base.internal.ShellWords;
 import dev.pileus.base.internal.Subprocess;
+import dev.pileus.client.internal.route.SshCommand;
 import dev.pileus.client.internal.route.SshTunnel;
 import dev.pileus.model.internal.repair.commands.SshArguments;
 import java.io.IOException;
@@ -15,15 +16,6 @@ import java.util.List;
 public record MemberShell(String host) implements CommandShell {
     /// The exit code of `ssh` when it fails before running the command.
     public static final int NO_CONNECTION = 255;
-
-    /// Disables password prompts, which cannot be answered, and aborts after 15 s without a
-    /// response from the host.
-    private static final List<String> OPTIONS =
-            List.of(
-                    "BatchMode=yes",
-                    "ConnectTimeout=10",
-                    "ServerAliveInterval=5",
-                    "ServerAliveCountMax=3");
 
     /// The exit code and output of a shell command.
     ///
@@ -63,8 +55,7 @@ public record MemberShell(String host) implements CommandShell {
     public Result run(String command, String input) throws IOException, InterruptedException {
         var words = new ArrayList<String>();
         if (isRemote()) {
-            words.addAll(SshTunnel.program());
-            OPTIONS.forEach(option -> words.addAll(List.of("-o", option)));
+            words.addAll(SshCommand.unattended(SshTunnel.program(), List.of()));
             words.addAll(SshArguments.forProcess(host));
             words.add(ShellWords.sshArgument(asRoot(command)));
         } else {

@@ -12,14 +12,20 @@ import java.util.concurrent.TimeoutException;
 
 /// Builds the command lines of the system's `ssh` for one host. The user's configuration applies,
 /// except where it would prompt, accept a changed host key or disturb the byte stream.
-final class SshCommand {
+public final class SshCommand {
     static final Duration LOGIN_TIME = Duration.ofSeconds(30);
-    private static final List<String> OPTIONS =
+
+    /// Disables password prompts, which cannot be answered, and aborts after 15 s without a
+    /// response from the host.
+    private static final List<String> UNATTENDED =
             List.of(
                     "BatchMode=yes",
                     "ConnectTimeout=10",
                     "ServerAliveInterval=5",
-                    "ServerAliveCountMax=3",
+                    "ServerAliveCountMax=3");
+
+    private static final List<String> TUNNEL_OPTIONS =
+            List.of(
                     "ClearAllForwardings=yes",
                     "ControlPersist=no",
                     "ForwardAgent=no",
@@ -66,11 +72,20 @@ final class SshCommand {
                 && query("-Ocheck").code() == 0;
     }
 
-    /// Returns a modifiable command line that ends with the destination.
-    List<String> with(List<String> options) {
+    /// Returns the modifiable start of a command line that neither prompts nor hangs.
+    ///
+    /// @param options take precedence, since `ssh` uses the first value of each
+    public static List<String> unattended(List<String> program, List<String> options) {
         var words = new ArrayList<>(program);
         words.addAll(options);
-        OPTIONS.forEach(option -> words.add("-o" + option));
+        UNATTENDED.forEach(option -> words.add("-o" + option));
+        return words;
+    }
+
+    /// Returns a modifiable command line that ends with the destination.
+    List<String> with(List<String> options) {
+        var words = unattended(program, options);
+        TUNNEL_OPTIONS.forEach(option -> words.add("-o" + option));
         configuration.stream()
                 .filter(CORRECTIONS::containsKey)
                 .forEach(line -> words.add("-o" + CORRECTIONS.get(line)));
