@@ -1,11 +1,12 @@
 package dev.pileus.desktop.instances;
 
 import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.model.change.Consent;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -21,14 +22,15 @@ import javafx.scene.layout.Region;
 final class FileQuestion {
     private final Messages messages;
     private final Supplier<Optional<Phrase>> production;
-    private final BooleanSupplier refused;
+    private final Predicate<Consent> refused;
     private final HBox node = Widgets.row(8);
 
     /// The read-only and production checks that run before any file in the instance is changed.
     ///
-    /// @param refused returns true, and tells the user, if the connection is read-only
+    /// @param refused returns true, and tells the user, if the runner refuses a change with this
+    ///   consent
     /// @param production returns the question to confirm before each change, if there is one
-    record Guards(BooleanSupplier refused, Supplier<Optional<Phrase>> production) {}
+    record Guards(Predicate<Consent> refused, Supplier<Optional<Phrase>> production) {}
 
     FileQuestion(Messages messages, Guards guards) {
         this.refused = guards.refused();
@@ -86,10 +88,11 @@ final class FileQuestion {
     /// Runs a change at once, or on a production cluster when the user has confirmed it. Does
     /// nothing on a read-only connection.
     void beforeChange(Runnable change) {
-        if (refused.getAsBoolean()) {
+        var question = production.get();
+        var consent = question.isEmpty() ? Consent.NONE : Consent.NONE.onProduction();
+        if (refused.test(consent)) {
             return;
         }
-        var question = production.get();
         if (question.isEmpty()) {
             change.run();
             return;
@@ -101,7 +104,7 @@ final class FileQuestion {
                 button(
                         "proceed",
                         () -> {
-                            if (!refused.getAsBoolean()) {
+                            if (!refused.test(consent)) {
                                 change.run();
                             }
                         });

@@ -22,7 +22,7 @@ final class InstanceFilePanes {
                         context.lifetime(),
                         context::report,
                         new FileQuestion.Guards(
-                                context.plans()::refuseIfReadOnly,
+                                context.plans()::refuseIfUnauthorized,
                                 context.plans()::productionQuestion));
         new BackupChooser(context, files.browser(), instance, shown).install();
         var reported = context.lifetime().child();

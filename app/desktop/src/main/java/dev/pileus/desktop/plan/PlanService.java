@@ -224,15 +224,19 @@ public final class PlanService {
     /// Returns whether changes must be refused: the connection is read-only, which a notice then
     /// reports, or its cluster is no longer shown.
     public boolean refuseIfReadOnly() {
+        return refuseIfUnauthorized(Consent.NONE.onProduction());
+    }
+
+    /// Works as [#refuseIfReadOnly], and also refuses if a production mark is not confirmed.
+    public boolean refuseIfUnauthorized(Consent consent) {
         if (lifetime.hasEnded()) {
             // Refuses the change without a message: the user has switched clusters and then clicked
             // an action, such as Undo, on a notice left from this one.
             return true;
         }
-        if (connection.mark().readOnly()) {
-            shell.tell(Tone.CAUTION, Phrase.of("plan.readOnly"));
-        }
-        return connection.mark().readOnly();
+        var refusals = runner.refusals(consent);
+        refusals.forEach(refusal -> shell.tell(Tone.CAUTION, refusal.headline()));
+        return !refusals.isEmpty();
     }
 
     /// Returns the consent given in the dialog, whose button is disabled until its check box is

@@ -79,7 +79,7 @@ class FilesIT {
                     window.open(
                             files,
                             () -> disks,
-                            new FileQuestion.Guards(() -> readOnly, () -> production));
+                            new FileQuestion.Guards(_ -> readOnly, () -> production));
             window.awaitNames("etc");
             var site = site();
 
