@@ -9,7 +9,6 @@ import dev.pileus.client.ClientRoute;
 import dev.pileus.client.ClusterCalls.ClusterJoin;
 import dev.pileus.client.Failure;
 import dev.pileus.client.HostAddress;
-import dev.pileus.client.OperationCalls.OperationOutcome;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.connections.Connector;
@@ -18,6 +17,8 @@ import dev.pileus.model.connections.OpeningTexts;
 import dev.pileus.model.connections.Resolution;
 import dev.pileus.model.connections.Target;
 import dev.pileus.model.connections.internal.Route;
+import dev.pileus.model.internal.steps.OperationEnd;
+import dev.pileus.model.internal.steps.OperationWatch;
 import dev.pileus.model.repair.AnsweringMembers;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
 import dev.pileus.model.text.Phrase;
@@ -160,7 +161,7 @@ public record RemoteJoin(Connector connector, String certificate) {
         }
         try {
             return afterWaiting(
-                    server.operations().await(operation, TIMEOUT),
+                    new OperationWatch(server, operation).await(TIMEOUT),
                     () -> server.cluster().get().enabled());
         } catch (ClientException lost) {
             return afterLosing(lost.failure(), ErrorTexts.of(lost), token);
@@ -170,13 +171,15 @@ public record RemoteJoin(Connector connector, String certificate) {
     /// Converts the outcome of the join's operation to a problem; empty if the server has joined.
     ///
     /// @param clustered asks the server whether it belongs to a cluster
-    static Optional<Problem> afterWaiting(OperationOutcome outcome, BooleanSupplier clustered) {
-        return switch (outcome) {
-            case OperationOutcome.Succeeded _ -> Optional.empty();
-            case OperationOutcome.Failed failed -> problem(Phrase.verbatim(failed.error()));
-            case OperationOutcome.StillRunning _ ->
-                    unconfirmed(Phrase.of("join.here.late", TIMEOUT));
-            case OperationOutcome.Forgotten _ ->
+    /// @throws ClientException if the server could not be asked
+    static Optional<Problem> afterWaiting(OperationEnd end, BooleanSupplier clustered) {
+        return switch (end) {
+            case OperationEnd.Done _ -> Optional.empty();
+            case OperationEnd.Failed _, OperationEnd.Cancelled _ ->
+                    problem(end.problem().orElseThrow());
+            case OperationEnd.Lost(var cause, _) -> throw cause;
+            case OperationEnd.TimedOut _ -> unconfirmed(Phrase.of("join.here.late", TIMEOUT));
+            case OperationEnd.Forgotten _ ->
                     clustered.getAsBoolean()
                             ? Optional.empty()
                             : problem(Phrase.of("join.here.forgotten"));

@@ -6,7 +6,7 @@ import dev.pileus.api.JoinToken;
 import dev.pileus.api.Json;
 import dev.pileus.api.Operation;
 import dev.pileus.client.Failure;
-import dev.pileus.client.OperationCalls.OperationOutcome;
+import dev.pileus.model.internal.steps.OperationEnd;
 import dev.pileus.model.join.RemoteJoin.Problem;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.ClientCertificates;
@@ -24,14 +24,14 @@ class RemoteJoinTest {
 
     @Test
     void aJoinThatOutlastsTheWaitIsNoSuccess() {
-        assertThat(RemoteJoin.afterWaiting(new OperationOutcome.StillRunning(JOIN), () -> true))
+        assertThat(RemoteJoin.afterWaiting(new OperationEnd.TimedOut(JOIN), () -> true))
                 .map(Problem::kind)
                 .contains(Problem.Kind.UNCONFIRMED);
     }
 
     @Test
     void aForgottenJoinCountsOnlyIfTheServerIsClustered() {
-        var forgotten = new OperationOutcome.Forgotten();
+        var forgotten = new OperationEnd.Forgotten();
 
         assertThat(RemoteJoin.afterWaiting(forgotten, () -> true)).isEmpty();
         assertThat(RemoteJoin.afterWaiting(forgotten, () -> false))

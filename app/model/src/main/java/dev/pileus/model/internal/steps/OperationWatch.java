@@ -9,6 +9,7 @@ import dev.pileus.client.OperationCalls.OperationOutcome;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.text.Phrase;
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -126,6 +127,13 @@ public record OperationWatch(ServerApi server, Operation operation, Consumer<Ope
     /// An interrupted thread cannot search.
     public static boolean mayHaveBegun(ClientException failure) {
         return failure.isOutcomeUnknown() && !isInterrupt(failure);
+    }
+
+    /// Returns whether the server has rejected a request, as opposed to failing while it worked on
+    /// it.
+    public static boolean isRejection(ClientException failure) {
+        return failure.failure() instanceof Failure.Refused(var status, _)
+                && status < HttpURLConnection.HTTP_INTERNAL_ERROR;
     }
 
     private static boolean isInterrupt(ClientException failure) {

@@ -1,22 +1,17 @@
 package dev.pileus.model.internal.transfer;
 
 import dev.pileus.api.Operation;
-import dev.pileus.base.internal.Deadline;
-import dev.pileus.base.internal.Retry;
-import dev.pileus.client.ClientException;
-import dev.pileus.client.OperationCalls.OperationOutcome;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.internal.steps.OperationEnd;
+import dev.pileus.model.internal.steps.OperationWatch;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Follows one server's operation on a thread of its own, since a server forgets the result after
 /// five seconds, during which the other one may not answer.
 final class MigrationEnd implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(MigrationEnd.class);
+
     private static final Duration SLICE = Duration.ofSeconds(1);
 
     /// How long the server may be out of this computer's reach while it goes on copying.
@@ -36,27 +31,14 @@ final class MigrationEnd implements AutoCloseable {
     }
 
     private void follow() {
-        var patience = Deadline.in(OUTAGE);
-        while (!succeeded && error.isEmpty()) {
-            try {
-                switch (server.operations().await(started, SLICE)) {
-                    case OperationOutcome.StillRunning(var now) -> progress = now.progress();
-                    case OperationOutcome.Succeeded _ -> succeeded = true;
-                    case OperationOutcome.Failed(_, var words) ->
-                            error =
-                                    Optional.of(
-                                            Phrase.verbatim(
-                                                    words.replaceAll("secret=\\w+", "secret=…")));
-                    case OperationOutcome.Forgotten _ ->
-                            error = Optional.of(Phrase.of("plan.forgotten"));
-                }
-                patience = Deadline.in(OUTAGE);
-            } catch (ClientException lost) {
-                if (patience.passed() || !Retry.pause(SLICE)) {
-                    error = Optional.of(ErrorTexts.of(lost));
-                }
-            }
-        }
+        var end =
+                new OperationWatch(server, started, running -> progress = running.progress())
+                        .follow(SLICE, OUTAGE, () -> false);
+        error =
+                end instanceof OperationEnd.Failed(var words)
+                        ? Optional.of(Phrase.verbatim(words.replaceAll("secret=\\w+", "secret=…")))
+                        : end.problem();
+        succeeded = end instanceof OperationEnd.Done;
     }
 
     Operation operation() {
@@ -89,12 +71,8 @@ final class MigrationEnd implements AutoCloseable {
     }
 
     void cancel() {
-        try {
-            if (!hasEnded()) {
-                server.operations().cancel(started.id());
-            }
-        } catch (ClientException refused) {
-            LOG.debug("Cannot cancel operation {}", started.id(), refused);
+        if (!hasEnded()) {
+            new OperationWatch(server, started).cancel();
         }
     }
 

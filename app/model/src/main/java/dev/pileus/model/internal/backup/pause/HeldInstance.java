@@ -5,8 +5,6 @@ import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.api.StatusCode;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ClientException;
-import dev.pileus.client.Failure;
-import dev.pileus.client.OperationCalls.OperationOutcome;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan.FailedException;
@@ -15,6 +13,8 @@ import dev.pileus.model.internal.backup.pause.Obligation.Stage;
 import dev.pileus.model.internal.power.InstanceStop;
 import dev.pileus.model.internal.readiness.InstanceCommand;
 import dev.pileus.model.internal.state.ShutdownLimit;
+import dev.pileus.model.internal.steps.OperationEnd;
+import dev.pileus.model.internal.steps.OperationWatch;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -31,8 +31,6 @@ final class HeldInstance {
 
     /// The head start of the run over its watchdog, at a deadline.
     private static final Duration GRACE = Duration.ofSeconds(5);
-
-    private static final int SERVER_ERROR = 500;
 
     private final Interruptions run;
     private final ServerApi api;
@@ -110,19 +108,20 @@ final class HeldInstance {
         announce(obligation.at(Stage.REQUESTED), stop ? wait.plus(limit) : limit);
         try {
             if (request(wait) instanceof Accepted.Running(var operation)) {
-                switch (api.operations().await(operation, stop ? wait.plus(GRACE) : wait)) {
-                    case OperationOutcome.Succeeded _ -> {}
-                    case OperationOutcome.Failed(_, var error) -> {
-                        // A guest may finish its shutdown after the server has given up.
-                        obligation = stop ? obligation : obligation.at(Stage.ANSWERED);
-                        throw failed(Phrase.verbatim(error));
-                    }
-                    case OperationOutcome.StillRunning _ -> throw failed(Phrase.of("plan.slow"));
-                    case OperationOutcome.Forgotten _ -> throw failed(Phrase.of("plan.forgotten"));
+                var end = new OperationWatch(api, operation).await(stop ? wait.plus(GRACE) : wait);
+                if (end instanceof OperationEnd.Lost(var cause, _)) {
+                    throw cause;
+                }
+                // A guest may finish its shutdown after the server has given up.
+                if (end instanceof OperationEnd.Failed && !stop) {
+                    obligation = obligation.at(Stage.ANSWERED);
+                }
+                if (end.problem().isPresent()) {
+                    throw failed(end.problem().get());
                 }
             }
         } catch (ClientException e) {
-            if (e.failure() instanceof Failure.Refused refused && refused.status() < SERVER_ERROR) {
+            if (OperationWatch.isRejection(e)) {
                 record(obligation.at(Stage.RUNNING), null);
             }
             throw failed(ErrorTexts.of(e));

@@ -6,7 +6,6 @@ import dev.pileus.api.Operation;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
-import dev.pileus.client.OperationCalls.OperationOutcome;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.internal.exports.DownloadReader;
 import dev.pileus.model.change.ErrorTexts;
@@ -16,6 +15,8 @@ import dev.pileus.model.internal.backup.store.ArchiveFormat;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.StoreException;
 import dev.pileus.model.internal.calls.Reads;
+import dev.pileus.model.internal.steps.OperationEnd;
+import dev.pileus.model.internal.steps.OperationWatch;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
@@ -169,8 +170,8 @@ record ArchiveDownload(
                         operation.description().matches("(?i).*back(ing )?up.*")
                                 && !Collections.disjoint(operation.entityUrls(), urls))
                 .max(Comparator.comparing(Operation::createdAt))
-                .flatMap(last -> Reads.attempt(() -> api.operations().await(last, WIND_UP)))
-                .map(end -> end instanceof OperationOutcome.Failed(var _, var text) ? text : null);
+                .map(last -> new OperationWatch(api, last).await(WIND_UP))
+                .map(end -> end instanceof OperationEnd.Failed(var text) ? text : null);
     }
 
     /// A failure that another attempt may not have.
