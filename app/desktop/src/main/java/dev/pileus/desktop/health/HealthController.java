@@ -78,7 +78,7 @@ final class HealthController {
                     summarize(
                             HealthView.tone(report),
                             headline(report),
-                            settled ? report.tally() : Phrase.of("health.loading"));
+                            settled ? view.tally(report) : Phrase.of("health.loading"));
             case HealthState.Checked _, HealthState.Waiting _ ->
                     summarize(
                             Tone.NEUTRAL,
@@ -88,14 +88,16 @@ final class HealthController {
     }
 
     /// Returns the health report's headline, plus a warning if the database has no spare voter,
-    /// since no voter may then be stopped.
+    /// since no voter may then be stopped. An overload that gives the colour takes its place.
     static Phrase headline(Assessment report) {
         return report.findings().stream()
                 .filter(one -> one.code().is(CheckCode.NO_SPARE_VOTE))
                 .findFirst()
                 .map(one -> one.headline())
-                .or(() -> HealthView.overload(report))
                 .map(more -> Phrase.of("health.banner", report.headline(), more))
+                .or(() ->
+                        HealthView.overload(report)
+                                .map(load -> Phrase.of("health.banner.load", load)))
                 .orElse(report.headline());
     }
 

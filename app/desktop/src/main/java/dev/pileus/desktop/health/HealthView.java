@@ -10,14 +10,13 @@ import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.desktop.theme.Screens;
 import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.health.CheckCode;
 import dev.pileus.model.health.HealthReport;
 import dev.pileus.model.health.Remedy;
 import dev.pileus.model.health.Severity;
 import dev.pileus.model.health.internal.Assessment;
 import dev.pileus.model.health.internal.CheckFinding;
-import dev.pileus.model.health.internal.CheckId;
 import dev.pileus.model.health.internal.HealthState;
+import dev.pileus.model.internal.warnings.WarningGroup;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
@@ -26,7 +25,6 @@ import dev.pileus.model.text.Tone;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
@@ -39,11 +37,6 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignR;
 /// Presents the health of the open cluster: as a view, as a badge in the navigation and as a label
 /// in the top bar. FX thread only.
 final class HealthView {
-    private static final Set<CheckId> OUTAGE =
-            Set.of(
-                    CheckId.of(CheckCode.MEMBER_OFFLINE),
-                    CheckId.of(CheckCode.MEMBER_SILENT),
-                    CheckId.of(CheckCode.NO_SPARE_VOTE));
 
     private final Shell shell;
     private final Commands commands;
@@ -78,6 +71,17 @@ final class HealthView {
         return CapacityLine.of(report.capacityRows(), image.get());
     }
 
+    /// Counts the checks, and the server's new warnings as their own badge does.
+    Phrase tally(Assessment report) {
+        long fresh =
+                WarningGroup.of(image.get().warnings()).stream()
+                        .filter(WarningGroup::isNew)
+                        .count();
+        return fresh == 0
+                ? report.tally()
+                : Phrase.of("health.tally.server", report.tally(), fresh);
+    }
+
     void add(Lifetime lifetime) {
         shell.views()
                 .add(
@@ -101,8 +105,7 @@ final class HealthView {
                     commands.checkAgain();
                 });
         offer("health.copy.action", MaterialDesignC.CONTENT_COPY, lifetime, this::copyCommand);
-        lifetime.follow(state, _ -> showPill());
-        lifetime.follow(shell.silentMembers(), _ -> showPill());
+        lifetime.follow(state, now -> shell.health().set(pill(now)));
         lifetime.atEnd(() -> shell.health().set(Optional.empty()));
     }
 
@@ -197,29 +200,6 @@ final class HealthView {
         };
     }
 
-    private void showPill() {
-        var now = state.get();
-        shell.health()
-                .set(
-                        now instanceof HealthState.Checked(var report, _, _)
-                                        && serious(report) > 0
-                                        && !shell.silentMembers().get().isEmpty()
-                                ? pillBesideOutage(report)
-                                : pill(now));
-    }
-
-    /// Returns the label for the worst finding that the labels for silent members and for the
-    /// quorum do not state already.
-    private static Optional<Pill> pillBesideOutage(Assessment report) {
-        var all = pill(report);
-        return report.groups().stream()
-                .filter(group ->
-                        group.first().severity() != Severity.NOTE
-                                && !OUTAGE.contains(group.first().code()))
-                .findFirst()
-                .map(group -> new Pill(all.tone(), group.headline(), all.brief(), all.hint()));
-    }
-
     private static Optional<Pill> pill(HealthState state) {
         return switch (state) {
             case HealthState.Waiting() -> Optional.empty();
@@ -230,7 +210,7 @@ final class HealthView {
     }
 
     static Pill pill(Assessment report) {
-        var hint = Phrase.of("health.pill.hint", report.headline(), report.tally());
+        var hint = Phrase.of("health.pill.hint", HealthController.headline(report), report.tally());
         var overload = overload(report);
         if (overload.isPresent()) {
             return new Pill(tone(report), overload.get(), Phrase.of("health.heading.cpu"), hint);

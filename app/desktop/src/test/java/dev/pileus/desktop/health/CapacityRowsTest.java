@@ -77,7 +77,7 @@ class CapacityRowsTest {
                 .isEqualTo(Phrase.of("health.pill.overloaded", Phrase.verbatim("m1")));
         assertThat(HealthView.pill(fine).tone()).isEqualTo(HealthView.tone(fine));
         assertThat(ENGLISH.text(HealthController.headline(fine)))
-                .isEqualTo("No errors and no warnings. Overloaded: m1.");
+                .isEqualTo("Overloaded: m1. The checks report no other problem.");
     }
 
     @Test
