@@ -223,6 +223,21 @@ class PublishedPortsTest {
     }
 
     @Test
+    void thePlanRepeatsAWarningThatNeedsTheGuestsAddresses() throws Exception {
+        try (var script = script();
+                var client = script.client()) {
+            var image = image(client);
+            var request = new ResourceRequest.Edit(FORWARD, ports(STRAY), "");
+            var need = new ResourceRequest.Inspection(FORWARD);
+            var facts = PlanFacts.of(image, "").with(need, KIND.inspect(client, FORWARD, image));
+
+            assertThat(request.needs(image)).containsExactly(need);
+            assertThat(LiveRequests.said(Planner.plan(request, facts).cautions()))
+                    .contains("No instance has this address");
+        }
+    }
+
+    @Test
     void namesThePortsThatWillEnd() throws Exception {
         assertThat(
                         LiveRequests.said(

@@ -90,7 +90,9 @@ public record ResourceCreation(List<Item> items, StockCommands commands, KindRev
 
     @Override
     public List<Object> arguments() {
-        return List.of(items.getFirst().subject().name(), items.size());
+        var first = items.getFirst().subject();
+        var noun = "history.noun." + ResourceKinds.collectionOf(first).eventNoun();
+        return List.of(first.name(), items.size(), Phrase.of(noun, first.name()));
     }
 
     @Override
@@ -100,11 +102,13 @@ public record ResourceCreation(List<Item> items, StockCommands commands, KindRev
 
     @Override
     public List<Step> steps() {
+        // Plan files hold these arguments.
+        var action = Phrase.of(key() + "run", items.getFirst().subject().name(), items.size());
         return items.stream()
                 .map(item ->
                         new Step(
                                 item.subject().name(),
-                                text("run"),
+                                action,
                                 Phrase.verbatim(item.subject().project()),
                                 "",
                                 item))

@@ -6,20 +6,23 @@ import dev.pileus.model.internal.planning.Footprint;
 import dev.pileus.model.internal.planning.Need;
 import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.planning.PlanRequest;
+import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.internal.resource.CollectionKind;
 import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.internal.rights.Right;
+import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
 import java.util.List;
+import java.util.Optional;
 
 /// A change of resources of a [CollectionKind]. The constructors refuse any other subject, and
 /// content that is not the kind's writable part.
 public sealed interface ResourceRequest extends PlanRequest {
     @Override
     default List<Need<?>> needs(ClusterImage image) {
-        return List.of();
+        return this instanceof Delete ? List.of() : List.of(new Inspection(subject()));
     }
 
     @Override
@@ -39,7 +42,8 @@ public sealed interface ResourceRequest extends PlanRequest {
 
         @Override
         public ResourceCreation draft(PlanFacts facts) {
-            return ResourceCreation.of(subject, content, facts.image(), commands(facts));
+            return ResourceCreation.of(
+                    subject, content, inspected(subject, facts), commands(facts));
         }
     }
 
@@ -58,7 +62,7 @@ public sealed interface ResourceRequest extends PlanRequest {
 
         @Override
         public SharedEdit draft(PlanFacts facts) {
-            return edit(ResourceKinds.collectionOf(subject), facts.image());
+            return edit(ResourceKinds.collectionOf(subject), inspected(subject, facts));
         }
 
         private <S extends Subject, U extends Record> SharedEdit edit(
@@ -99,6 +103,22 @@ public sealed interface ResourceRequest extends PlanRequest {
         public boolean plansRemainder() {
             return true;
         }
+    }
+
+    /// What the subject's kind reads for its review.
+    record Inspection(Subject subject) implements Need<Optional<Record>> {
+        @Override
+        public Optional<Record> read(Sources sources, ClusterImage image) {
+            return ResourceKinds.collectionOf(subject)
+                    .inspect(sources.connection().api(), subject, image);
+        }
+    }
+
+    private static ClusterImage inspected(Subject subject, PlanFacts facts) {
+        return facts.find(new Inspection(subject))
+                .orElse(Optional.empty())
+                .map(found -> Observations.add(facts.image(), found))
+                .orElse(facts.image());
     }
 
     private static void check(Subject subject, Record content) {

@@ -2,6 +2,7 @@ package dev.pileus.model.internal.network;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.Network;
+import dev.pileus.client.ServerApi;
 import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.network.acl.AttachedNic;
 import dev.pileus.model.internal.resource.FieldChange;
@@ -43,6 +44,14 @@ public interface ListenerKind<S extends NetworkItem.Id, U extends Record>
         return listedRoutes(id, image).stream()
                 .flatMap(route -> route.closure(after).stream())
                 .toList();
+    }
+
+    @Override
+    default Optional<Record> inspect(ServerApi server, Subject subject, ClusterImage image) {
+        var id = descriptor().subject().cast(subject);
+        return image.definitions()
+                .network(id.project(), id.network())
+                .map(network -> NetworkSurvey.read(server, network, image));
     }
 
     private List<PortRoute> listedRoutes(Subject id, ClusterImage image) {

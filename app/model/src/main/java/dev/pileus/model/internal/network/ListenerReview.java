@@ -5,6 +5,7 @@ import dev.pileus.base.internal.IpLiterals;
 import dev.pileus.base.internal.Subnet;
 import dev.pileus.model.internal.network.acl.PortAccess;
 import dev.pileus.model.internal.resource.KindReview;
+import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Phrase;
@@ -30,7 +31,7 @@ record ListenerReview(NetworkItem.Id id, Network network, ClusterImage image) {
             return KindReview.refusal(obstacle.get());
         }
         var survey = NetworkSurvey.unasked(network, image);
-        var marks = new PortMarks(survey);
+        var marks = new PortMarks(Observations.of(image).get(NetworkSurvey.class).orElse(survey));
         var cautions = new ArrayList<Remark>();
         cautions.addAll(
                 summary(Tone.CAUTION, "networks.plan.ends", missing(before, after), survey.book()));

@@ -49,6 +49,11 @@ public interface CollectionKind<S extends Subject, T, U extends Record>
         return list(server);
     }
 
+    /// Reads what [#review] can use beyond the image, as one of its observations; blocks.
+    default Optional<Record> inspect(ServerApi server, Subject subject, ClusterImage image) {
+        return Optional.empty();
+    }
+
     default void create(ServerApi server, S subject, U content) {
         var path = path(subject);
         ObjectNode entry = Json.mapper().valueToTree(content);
