@@ -48,8 +48,7 @@ class BackupConsistencyIT {
 
             var result = backups.run("--before=touch /before", "--after=mv /before /after");
             assertThat(result.status()).as(result.toString()).isZero();
-            assertThat(result.out())
-                    .contains("instance (read while running)", "--consistency pause");
+            assertThat(result.out()).contains("instance (read while running)", "consistency=pause");
             assertThat(methods(backups.latest())).containsExactly(Method.RUNNING, Method.RUNNING);
             assertThat(entries(backups.latest()))
                     .contains("rootfs/before\n")
@@ -58,7 +57,7 @@ class BackupConsistencyIT {
             assertThat(
                             backups.pileus("backup", "list", "--from=" + backups.folder(), "latest")
                                     .out())
-                    .contains("read while running", "--consistency pause");
+                    .contains("read while running", "consistency=pause");
 
             backups.client("profile set default user.pileus.backup.consistency=halt");
             var refused = backups.run();

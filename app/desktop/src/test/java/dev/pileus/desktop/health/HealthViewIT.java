@@ -131,18 +131,14 @@ class HealthViewIT {
     }
 
     @Test
-    void theTopBarNamesAnOutageOnce() {
+    void thePillNamesTheWorstFindingBesideAnOutage() {
         try (var console = open("light", "en", "1440x900")) {
             show(console, SampleCluster.image());
             assertThat(console.shows("#silent-members")).isTrue();
             assertThat(FxThread.ask(console.node("#health-pill")::getAccessibleText))
-                    .doesNotContain("node6");
+                    .contains("node6");
             assertThat(FxThread.ask(() -> console.shell().health().get()).map(Pill::tone))
                     .contains(Tone.DANGER);
-
-            Desktop.act(() -> console.shell().silentMembers().set(List.of()));
-            assertThat(FxThread.ask(console.node("#health-pill")::getAccessibleText))
-                    .contains("node6");
         }
     }
 

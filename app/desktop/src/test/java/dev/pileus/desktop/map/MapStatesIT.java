@@ -88,7 +88,7 @@ class MapStatesIT {
 
             assertThat(window.shows("#card-node3 .tone-ok")).isFalse();
             assertThat(window.texts("#card-node3 .member-condition"))
-                    .containsExactly("Online · stopped answering");
+                    .containsExactly("Does not answer");
             assertThat(window.dumped("node3").reachability()).isEqualTo("unknown");
         }
     }

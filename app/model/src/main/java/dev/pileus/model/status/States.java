@@ -55,8 +55,9 @@ public final class States {
             return status;
         }
         if (member.reachability().hasFailed()) {
-            return Phrase.of(
-                    member.isSilent() ? "status.reach.silent" : "status.reach.failing", status);
+            return member.condition() == MemberStatus.ONLINE
+                    ? Phrase.of("status.reach.failing")
+                    : Phrase.of("status.reach.silent", status);
         }
         return member.condition() == MemberStatus.ONLINE
                 ? Phrase.of("status.reach.outdated", status)

@@ -112,7 +112,7 @@ class RestoreFidelityTest {
 
         assertThat(cautions(plan()))
                 .containsPattern("(?i)read while running.*default/db")
-                .contains("--consistency");
+                .contains("consistency=pause");
         assertThat(plan().findings().cautions()).asString().doesNotContain("default/web");
     }
 
