@@ -9,11 +9,15 @@ import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.definitions.VolumeChange;
+import dev.pileus.model.internal.effect.Affected;
+import dev.pileus.model.internal.effect.Affecting;
+import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.exports.ArchiveConversion;
 import dev.pileus.model.internal.exports.ArchiveSource;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.references.PlacementKeys;
 import dev.pileus.model.internal.steps.ContextTask;
 import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.internal.stored.StoredObjects;
@@ -162,7 +166,20 @@ public record ImportPlan(
     }
 
     private record Upload(Entity subject, Path file, String pool, String member)
-            implements ContextTask, Expecting {
+            implements ContextTask, Expecting, Affecting {
+        @Override
+        public List<Effect> effects(ClusterImage image) {
+            var note =
+                    Effect.of(Effect.Kind.NOTE, Affected.of(key()), "restore.reference.ungrouped");
+            return subject instanceof Entity.Volume || image.members().isEmpty()
+                    ? List.of()
+                    : List.of(note.certainIf(false).because(Phrase.of("restore.reference.ifGone")));
+        }
+
+        private InstanceKey key() {
+            return new InstanceKey(subject.project(), subject.name());
+        }
+
         @Override
         public void run(StepContext context) {
             var server = context.server();
@@ -189,6 +206,9 @@ public record ImportPlan(
                     throw new FailedException(Phrase.of("exports.file.unchecked", words));
                 }
                 throw failure;
+            }
+            if (!ofVolume) {
+                PlacementKeys.afterImport(context, key());
             }
         }
 
@@ -218,8 +238,7 @@ public record ImportPlan(
                             ? StoredObjects.volume(
                                     new Entity.Volume(
                                             pool, subject.project(), subject.name(), member))
-                            : StoredObjects.instance(
-                                    new InstanceKey(subject.project(), subject.name()));
+                            : StoredObjects.instance(key());
             return List.of(stored.exists());
         }
     }

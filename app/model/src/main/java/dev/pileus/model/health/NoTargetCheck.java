@@ -25,9 +25,20 @@ final class NoTargetCheck implements HealthCheck {
                         instance,
                         "health.noTarget",
                         evidence(instance, eligible.needs(instance)),
-                        Phrase.of("health.noTarget.advice"));
+                        advice(run, instance));
             }
         }
+    }
+
+    private static Phrase advice(CheckRun run, Instance instance) {
+        var group = instance.volatileKey(Instance.CLUSTER_GROUP);
+        boolean gone =
+                !group.isEmpty()
+                        && run.image().members().stream()
+                                .noneMatch(member -> member.member().groups().contains(group));
+        return gone
+                ? Phrase.of("health.noTarget.gone", group)
+                : Phrase.of("health.noTarget.advice");
     }
 
     private static Phrase evidence(Instance instance, EligibleMembers.Needs needs) {

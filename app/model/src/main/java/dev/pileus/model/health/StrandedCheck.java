@@ -8,7 +8,7 @@ import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
 
 /// Finds instances that are still where an evacuation moved them, although their original member is
-/// online again.
+/// online again, and those whose original member is gone.
 final class StrandedCheck implements HealthCheck {
     @Override
     public void run(CheckRun run) {
@@ -16,6 +16,17 @@ final class StrandedCheck implements HealthCheck {
                 || run.instances().stream()
                         .allMatch(one -> one.volatileKey(Instance.EVACUATE_ORIGIN).isEmpty())) {
             return;
+        }
+        for (var instance : run.instances()) {
+            var origin = instance.volatileKey(Instance.EVACUATE_ORIGIN);
+            if (!origin.isEmpty() && run.image().member(origin).isEmpty()) {
+                run.found(
+                        Severity.NOTE,
+                        instance,
+                        "health.origin",
+                        Phrase.of("health.origin.evidence", origin),
+                        Phrase.of("health.origin.advice"));
+            }
         }
         for (var leftovers : LeftoverInstances.of(run.image())) {
             var away = leftovers.away();

@@ -1,5 +1,6 @@
 package dev.pileus.model.instances;
 
+import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.api.InstanceSnapshot.NewSnapshot;
 import dev.pileus.api.InstanceUpdate;
@@ -9,6 +10,7 @@ import dev.pileus.model.internal.expected.ExpectedInstance;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.readback.Reading;
+import dev.pileus.model.internal.references.PlacementKeys;
 import dev.pileus.model.internal.steps.ContextTask;
 import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.internal.stored.Stored;
@@ -171,6 +173,7 @@ public record InstanceEdit(
         public void run(StepContext context) {
             var calls = context.server().instances();
             var project = instance.project();
+            var before = Optional.<Instance>empty();
             var accepted =
                     switch (kind) {
                         case RENAME -> calls.rename(project, instance.name(), name);
@@ -182,6 +185,7 @@ public record InstanceEdit(
                         case REVERT -> {
                             var present = calls.get(project, instance.name());
                             DependentVolumes.requireShown(present.value(), volumes);
+                            before = Optional.of(present.value());
                             var now = present.value().writable();
                             yield calls.update(
                                     project,
@@ -204,6 +208,7 @@ public record InstanceEdit(
                         }
                     };
             context.finish(accepted, TIMEOUT);
+            before.ifPresent(old -> PlacementKeys.afterSnapshot(context, old));
         }
 
         @Override

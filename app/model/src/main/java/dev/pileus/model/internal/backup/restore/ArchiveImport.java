@@ -11,6 +11,7 @@ import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.exports.ArchiveSource;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
+import dev.pileus.model.internal.references.PlacementKeys;
 import dev.pileus.model.internal.steps.ContextTask;
 import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.text.Phrase;
@@ -208,6 +209,7 @@ public sealed interface ArchiveImport extends ContextTask {
                                     config.compute(ISOLATED, (key, _) -> source.config().get(key)));
                 }
                 update(context, _ -> {});
+                PlacementKeys.afterImport(context, target.key());
             } catch (ClientException | FailedException failure) {
                 throw new FailedException(
                         Phrase.of("restore.import.unfinished", target.key().title()),

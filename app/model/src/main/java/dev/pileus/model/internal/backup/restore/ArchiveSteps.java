@@ -330,7 +330,8 @@ final class ArchiveSteps {
                                 needs,
                                 draft.profilesWithVolumes(item, planned),
                                 survey.journal(),
-                                expected(item, target))));
+                                expected(item, target),
+                                scope.groups())));
         draft.count(ApiObject.of(item.kind(), target));
     }
 

@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.backup.restore;
 
+import dev.pileus.api.ClusterGroup;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceState;
 import dev.pileus.client.ServerApi;
@@ -7,11 +8,15 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupVerifier;
 import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.internal.effect.Affecting;
+import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.references.PlacementKeys;
 import dev.pileus.model.internal.steps.ContextTask;
 import dev.pileus.model.internal.steps.StepContext;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.List;
@@ -23,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param volumes those that this restore must have imported before
 /// @param postconditions empty for an instance that a later step starts
+/// @param groups those that earlier steps create if they are missing
 record ArchiveTask(
         StoredBackup backup,
         BackupItem item,
@@ -30,8 +36,9 @@ record ArchiveTask(
         List<ApiObject> volumes,
         List<NeededProfile> profiles,
         RestoreJournal journal,
-        List<Postcondition> postconditions)
-        implements ContextTask, Expecting {
+        List<Postcondition> postconditions,
+        List<ClusterGroup> groups)
+        implements ContextTask, Expecting, Affecting {
     /// The progress (0 to 1) at which the checksum is known.
     private static final double VERIFIED = 0.15;
 
@@ -63,6 +70,14 @@ record ArchiveTask(
             upload.create(context.part(VERIFIED, 1));
         }
         journal.end(object, item.sha256(), server);
+    }
+
+    @Override
+    public List<Effect> effects(ClusterImage image) {
+
+        return upload instanceof ArchiveImport.OfInstance instance
+                ? PlacementKeys.effects(instance.source(), upload.target().key(), groups, image)
+                : List.of();
     }
 
     private String expectedUuid() {

@@ -14,6 +14,7 @@ import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.internal.backup.store.BackupDefinitions.PerMember;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupOmission;
+import dev.pileus.model.internal.briefing.PlanEffects;
 import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Scene;
@@ -92,6 +93,16 @@ class RestorePlannerTest {
 
         pools.add(new StoragePool(Map.of(), "", "tank", "zfs", List.of(), "Created", List.of()));
         assertThat(targets()).containsExactly(new ImportTarget("default", "web", "tank", "m1"));
+    }
+
+    @Test
+    void namesAClusterGroupThatIsGone() {
+        backup.add(WEB.with("volatile.cluster.group", "gpu")).add(Guest.running("free").on("m1"));
+
+        assertThat(PlanEffects.of(plan(), scene.image()))
+                .map(effect ->
+                        effect.subject().name() + ": " + ENGLISH.text(effect.cause().reason()))
+                .containsExactly("web: The group gpu does not exist here.");
     }
 
     @Test
