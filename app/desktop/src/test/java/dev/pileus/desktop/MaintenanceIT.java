@@ -124,15 +124,17 @@ class MaintenanceIT {
         }
     }
 
-    /// Incus 6.0 gives up when an instance has nowhere to go, and leaves it stopped.
+    /// Incus 6.0 gives up when the placement of an instance fails, and leaves it stopped.
     @Test
     @RealIncus6
     void saysWhatAFailedEvacuationLeftStoppedAndStartsItAgain(Incus6Cluster incus)
             throws Exception {
         incus.tidy();
         incus.launch("stuck", "m3");
-        incus.client("cluster", "set", "m1", "scheduler.instance", "manual");
-        incus.client("cluster", "set", "m2", "scheduler.instance", "manual");
+        incus.client(
+                "config",
+                "set",
+                "instances.placement.scriptlet=def instance_placement(request, candidate_members): fail('full')");
         try (var window = new LiveConsole(settings)) {
             window.connect(incus.socket("m1"));
             hold("#card-m3", window);
@@ -153,8 +155,7 @@ class MaintenanceIT {
                             assertThat(incus.client("list", "-c", "nsL", "-f", "csv"))
                                     .isEqualToIgnoringWhitespace("stuck,RUNNING,m3"));
         } finally {
-            incus.client("cluster", "unset", "m1", "scheduler.instance");
-            incus.client("cluster", "unset", "m2", "scheduler.instance");
+            incus.client("config", "unset", "instances.placement.scriptlet");
         }
     }
 

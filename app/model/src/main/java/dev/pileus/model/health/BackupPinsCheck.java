@@ -1,5 +1,6 @@
 package dev.pileus.model.health;
 
+import dev.pileus.model.internal.state.StoredBackups;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
@@ -20,10 +21,11 @@ final class BackupPinsCheck implements HealthCheck {
         if (!run.has(Part.INSTANCES)) {
             return;
         }
+        var observed = StoredBackups.of(run.image()).counts();
         var unknown = new ArrayList<String>();
         for (var instance : run.instances()) {
             var key = InstanceKey.of(instance);
-            var count = run.survey().backups().get(key);
+            var count = run.survey().backups().getOrDefault(key, observed.get(key));
             if (count == null) {
                 unknown.add(key.title());
             } else if (count > 0) {
@@ -37,8 +39,8 @@ final class BackupPinsCheck implements HealthCheck {
         }
         if (!unknown.isEmpty()) {
             run.couldNotCheck(
-                    unknown.size() > Surveyor.MOST_INSTANCES
-                            ? Phrase.of("health.gap.manyBackups", Surveyor.MOST_INSTANCES)
+                    unknown.size() > StoredBackups.MOST_INSTANCES
+                            ? Phrase.of("health.gap.manyBackups", StoredBackups.MOST_INSTANCES)
                             : Phrase.of("health.gap.backups", CheckRun.names(unknown)));
         }
     }

@@ -1,5 +1,6 @@
 package dev.pileus.model.health;
 
+import dev.pileus.model.internal.state.MemberCertificates;
 import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.PemCertificates;

@@ -2,6 +2,7 @@ package dev.pileus.model.health;
 
 import dev.pileus.api.Certificate;
 import dev.pileus.model.internal.state.JoinTimes;
+import dev.pileus.model.internal.state.MemberCertificates;
 import dev.pileus.model.join.JoinPlacement;
 import dev.pileus.model.request.ClusterRequest;
 import dev.pileus.model.store.MemberImage;

@@ -1,6 +1,7 @@
 package dev.pileus.model.health;
 
 import dev.pileus.api.Certificate;
+import dev.pileus.model.internal.state.MemberCertificates;
 import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
 

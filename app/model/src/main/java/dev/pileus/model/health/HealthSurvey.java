@@ -47,9 +47,7 @@ public record HealthSurvey(
             return NONE;
         }
         var surveyor = new Surveyor(api, timeout, time);
-        return new HealthSurvey(
-                surveyor.members(image, subjects(image)),
-                surveyor.backups(image, image.instances()));
+        return new HealthSurvey(surveyor.members(image, subjects(image)), surveyor.backups(image));
     }
 
     Optional<MemberFacts> member(String name) {

@@ -157,9 +157,7 @@ public final class HealthWatch implements AutoCloseable {
         if (!cephMembers(newest).equals(cephMembers(before))) {
             askingCeph.ask();
         }
-        boolean grown = newest.instances().size() > before.instances().size();
-        if ((grown && newest.instances().size() <= IncrementalSurvey.PER_ROUND)
-                || !newest.pending().equals(before.pending())) {
+        if (!newest.pending().equals(before.pending())) {
             surveying.ask();
         }
     }

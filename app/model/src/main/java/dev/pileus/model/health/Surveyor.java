@@ -8,6 +8,7 @@ import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.ServerCalls;
 import dev.pileus.client.Timeouts;
+import dev.pileus.model.internal.state.StoredBackups;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
@@ -18,10 +19,8 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -32,19 +31,9 @@ import org.slf4j.LoggerFactory;
 /// Sends the requests of a [HealthSurvey]. A member that fails the first request gets no further
 /// ones, so a hung member costs only one timeout.
 final class Surveyor implements IncrementalSurvey.Source {
-    /// The maximum number of instances whose backups are listed with one request each; for more,
-    /// the database is queried.
-    static final int MOST_INSTANCES = 500;
 
     private static final Logger LOG = LoggerFactory.getLogger(Surveyor.class);
     private static final int AT_ONCE = 8;
-
-    private static final String BACKUPS =
-            """
-            SELECT projects.name || '/' || instances.name FROM instances_backups
-            JOIN instances ON instances.id = instances_backups.instance_id
-            JOIN projects ON projects.id = instances.project_id\
-            """;
 
     private final ServerApi cluster;
     private final Duration timeout;
@@ -161,55 +150,12 @@ final class Surveyor implements IncrementalSurvey.Source {
         return pools;
     }
 
-    /// Counts the backups of instances. No list request includes them, so each instance costs a
-    /// request; above 500 instances it queries the database instead, which not every server allows.
-    @Override
-    public Map<InstanceKey, Integer> backups(ClusterImage image, List<Instance> instances)
-            throws InterruptedException {
-        if (image.members().size() < 2 || !image.capabilities().backupsPreventMoves()) {
-            return Map.of();
-        }
-        if (instances.size() > MOST_INSTANCES) {
-            return backupsInDatabase(instances);
-        }
-        var counts = new ConcurrentHashMap<InstanceKey, Integer>();
-        Set<String> hung = ConcurrentHashMap.newKeySet();
-        var asked = instances.stream().filter(one -> !hasFailed(image, one.location())).toList();
-        ParallelReads.forEach(
-                asked,
-                AT_ONCE,
-                one -> {
-                    try {
-                        if (!hung.contains(one.location())) {
-                            counts.put(
-                                    InstanceKey.of(one),
-                                    api().instances()
-                                            .listBackups(one.project(), one.name())
-                                            .size());
-                        }
-                    } catch (ClientException failed) {
-                        if (failed.isOutcomeUnknown()) {
-                            hung.add(one.location());
-                        }
-                    } catch (IllegalArgumentException nameless) {
-                        LOG.debug("Cannot ask for the backups of {}", one.name(), nameless);
-                    }
-                });
-        return counts;
-    }
-
-    private Map<InstanceKey, Integer> backupsInDatabase(List<Instance> instances) {
-        var counts = new HashMap<InstanceKey, Integer>();
-        attempt(() -> api().internal().select("global", BACKUPS))
-                .ifPresent(rows -> {
-                    instances.forEach(one -> counts.put(InstanceKey.of(one), 0));
-                    rows.stream()
-                            .map(row -> row.split("/", 2))
-                            .filter(row -> row.length == 2)
-                            .forEach(row ->
-                                    counts.merge(new InstanceKey(row[0], row[1]), 1, Integer::sum));
-                });
-        return counts;
+    /// Returns the backup counts of the image, or reads them if it has none.
+    Map<InstanceKey, Integer> backups(ClusterImage image) throws InterruptedException {
+        var observed = StoredBackups.of(image);
+        return observed.due().isEmpty()
+                ? StoredBackups.count(api(), image, image.instances())
+                : observed.counts();
     }
 
     private static <T> Optional<T> attempt(Supplier<T> request) {

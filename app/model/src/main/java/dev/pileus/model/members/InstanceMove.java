@@ -4,6 +4,7 @@ import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.internal.apart.ApartBreaks;
+import dev.pileus.model.internal.forecast.start.Hazard;
 import dev.pileus.model.internal.forecast.start.ReplicaStops;
 import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.internal.maintenance.ReplicaReadiness;
@@ -112,11 +113,12 @@ public record InstanceMove(
     /// concerned.
     public record Hindrance(String kind, String subject) {
         static final String EPHEMERAL = "ephemeral";
+        static final String REFUSED = "refused.";
 
-        /// Returns whether the move is prevented by the instance itself (it is ephemeral) rather
-        /// than by a member, so that no other target would help.
+        /// Returns whether the move is prevented by the instance itself (it is ephemeral, or has
+        /// stored backups) rather than by a member, so that no other target would help.
         public boolean isOfInstance() {
-            return kind.equals(EPHEMERAL);
+            return kind.equals(EPHEMERAL) || kind.equals(REFUSED + Hazard.BACKUPS);
         }
 
         public Phrase text() {
@@ -135,7 +137,12 @@ public record InstanceMove(
     private InstanceMove cautioned(ClusterImage image) {
         var all = new ArrayList<>(ScriptedMoves.cautions(image, moves));
         if (hindrances.isEmpty()) {
-            all.addAll(MoveStarts.cautions(image, moves));
+            var risks = MoveStarts.risks(image, moves);
+            var refusals = MoveHindrances.among(risks);
+            if (!refusals.isEmpty()) {
+                return new InstanceMove(moves, targets, refusals, commands, undone);
+            }
+            risks.forEach(risk -> all.add(risk.remark()));
             var places =
                     moves.stream()
                             .collect(

@@ -2,10 +2,13 @@ package dev.pileus.model.members;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.UpgradeWait;
+import dev.pileus.model.internal.forecast.start.Hazard;
+import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.members.InstanceMove.Hindrance;
 import dev.pileus.model.members.InstanceMove.Manner;
 import dev.pileus.model.members.InstanceMove.Move;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -42,6 +45,20 @@ final class MoveHindrances {
                                 .filter(UpgradeWait::isWaiting)
                                 .isPresent())
                 .forEach(name -> hindrances.add(new Hindrance("upgrading", name)));
+        return List.copyOf(hindrances);
+    }
+
+    /// Returns the risks for which the server refuses a move, or the start after it.
+    static List<Hindrance> among(List<StartRisk> risks) {
+        var hindrances = new LinkedHashSet<Hindrance>();
+        for (var risk : risks.stream().filter(StartRisk::isRefusal).toList()) {
+            var titles = risk.instances().stream().map(InstanceKey::title).toList();
+            var subject =
+                    risk.hazard() == Hazard.BACKUPS
+                            ? String.join(", ", titles)
+                            : risk.cause().subject();
+            hindrances.add(new Hindrance(Hindrance.REFUSED + risk.hazard(), subject));
+        }
         return List.copyOf(hindrances);
     }
 

@@ -5,7 +5,6 @@ import dev.pileus.model.internal.forecast.start.Hazard;
 import dev.pileus.model.internal.forecast.start.StartForecast;
 import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.text.Remark;
 import java.util.List;
 
 /// Finds the instances that a move cannot copy to their target or start there, and what stops
@@ -15,7 +14,7 @@ final class MoveStarts {
 
     /// Omits the devices of which the target shows nothing, since [TiedMoves] names them, and the
     /// local volumes that a rescue leaves behind, which its step names.
-    static List<Remark> cautions(ClusterImage image, List<InstanceMove.Move> moves) {
+    static List<StartRisk> risks(ClusterImage image, List<InstanceMove.Move> moves) {
         var starts = StartForecast.ofMoves(image);
         for (var move : moves) {
             var mode =
@@ -37,7 +36,6 @@ final class MoveStarts {
                 .filter(risk ->
                         risk.hazard() != Hazard.MISSING_VOLUME
                                 || !rescued.containsAll(risk.instances()))
-                .map(StartRisk::remark)
                 .toList();
     }
 }

@@ -166,7 +166,7 @@ final class RebootReader {
             return Answer.NO;
         }
         evacuation = Optional.of(forecast);
-        var risks = forecast.failures();
+        var risks = forecast.failuresWithReturn(image);
         var services =
                 ReplicaStops.of(image, forecast, List.of()).stream()
                         .filter(ReplicaStops::stopsAll)

@@ -56,7 +56,7 @@ final class CapacityRules {
         boolean atRisk = false;
         for (var member : leaving) {
             var plan = evacuationPlan(image, member, gates.request());
-            problems.addAll(problems(plan));
+            problems.addAll(problems(plan, image));
             warnings(plan, turn).forEach(this::warn);
             atRisk |= !plan.failures().isEmpty();
         }
@@ -74,7 +74,7 @@ final class CapacityRules {
 
     void restore(String member) {
         var plan = restorePlan(image, member);
-        problems(plan).forEach(problem -> gates.add(Gate.open(Gate.Kind.CAPACITY, problem)));
+        problems(plan, image).forEach(problem -> gates.add(Gate.open(Gate.Kind.CAPACITY, problem)));
         warnings(plan, List.of()).forEach(this::warn);
     }
 
@@ -91,12 +91,12 @@ final class CapacityRules {
     }
 
     /// Returns why the plan cannot run, or would leave instances behind.
-    static List<Phrase> problems(MaintenanceForecast<?> forecast) {
+    static List<Phrase> problems(MaintenanceForecast<?> forecast, ClusterImage image) {
         var problems = new ArrayList<Phrase>();
         for (var obstacle : forecast.plan().obstacles()) {
             problems.add(CautionTexts.obstacle(obstacle));
         }
-        forecast.failures().stream()
+        forecast.failuresWithReturn(image).stream()
                 .filter(StartRisk::isCertain)
                 .forEach(risk -> problems.add(risk.remark().sentences()));
         if (forecast.plan() instanceof EvacuationPlan evacuation) {

@@ -259,7 +259,7 @@ final class RollingPlanner {
         }
         for (var member : leaving) {
             var plan = CapacityRules.evacuationPlan(image, member, request);
-            obstacles.addAll(CapacityRules.problems(plan));
+            obstacles.addAll(CapacityRules.problems(plan, image));
             CapacityRules.warnings(plan, turn).forEach(this::warn);
             new MaintenancePlan(plan.plan(), new StockCommands(image.server().product(), ""))
                     .acknowledgement()

@@ -37,7 +37,7 @@ final class FaultOperator {
         var fault = pick(Fault.values());
         var action =
                 switch (fault) {
-                    // Plans read the backups of evacuated instances only.
+                    // An evacuation ignores backups, and a move is not begun.
                     case STORED_BACKUP -> Action.RESTORE;
                     // An evacuated member takes no new instance.
                     case TAKEN_ADDRESS -> random.nextBoolean() ? Action.EVACUATE : Action.MOVE;

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.pileus.api.Json;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.internal.state.StoredBackups;
 import dev.pileus.model.store.FreshImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Peers;
@@ -114,8 +115,9 @@ class HealthFaultsIT {
         cluster.shows(HealthFault.TIED_INSTANCES);
         var time = InstantSource.system();
         var image = FreshImage.read(api, HealthChecks.PARTS, FaultyCluster.PATIENCE, time);
-        var many = Collections.nCopies(Surveyor.MOST_INSTANCES + 1, image.instances().getFirst());
-        assertThat(new Surveyor(api, FaultyCluster.PATIENCE, time).backups(image, many))
+        var many =
+                Collections.nCopies(StoredBackups.MOST_INSTANCES + 1, image.instances().getFirst());
+        assertThat(StoredBackups.count(api, image, many))
                 .as("by the query for large clusters")
                 .containsEntry(new InstanceKey("shop", "tied"), 1);
         cluster.incus("delete lonely", "delete tied --project shop", "profile delete root");

@@ -3,10 +3,8 @@ package dev.pileus.model.health;
 import static dev.pileus.model.health.HealthScene.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.api.Instance;
 import dev.pileus.model.plan.Software;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.InstanceKey;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -31,14 +29,6 @@ class IncrementalSurveyTest {
                             asked.addAll(names);
                             return names.stream()
                                     .collect(Collectors.toMap(name -> name, cluster.facts::get));
-                        }
-
-                        @Override
-                        public Map<InstanceKey, Integer> backups(
-                                ClusterImage image, List<Instance> instances) {
-                            instances.forEach(one -> asked.add(one.name()));
-                            return instances.stream()
-                                    .collect(Collectors.toMap(InstanceKey::of, _ -> 0));
                         }
                     });
 
@@ -65,9 +55,9 @@ class IncrementalSurveyTest {
     @Test
     void asksAtOnceForWhatHasChanged() throws InterruptedException {
         askAll();
-        cluster.scene.status("Blocked", "m7").running("m1", "new");
+        cluster.scene.status("Blocked", "m7");
 
-        assertThat(round(NOW)).containsExactly("m7", "new");
+        assertThat(round(NOW)).containsExactly("m7");
     }
 
     @Test

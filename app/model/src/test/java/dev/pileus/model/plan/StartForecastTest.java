@@ -7,9 +7,9 @@ import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.internal.state.Availability;
 import dev.pileus.model.internal.state.Availability.Kind;
 import dev.pileus.model.internal.state.Availability.State;
-import dev.pileus.model.internal.state.EvacuatedBackups;
 import dev.pileus.model.internal.state.MeasuredUsage;
 import dev.pileus.model.internal.state.Observations;
+import dev.pileus.model.internal.state.StoredBackups;
 import dev.pileus.model.members.InstanceMove;
 import dev.pileus.model.plan.internal.JointEvacuation;
 import dev.pileus.model.plan.internal.ReleasedForecasts;
@@ -330,9 +330,7 @@ class StartForecastTest {
                         Guest.stopped("idle")
                                 .with(Instance.LAST_POWER, "RUNNING")
                                 .with("security.protection.start", "true"));
-        var image =
-                Observations.add(
-                        scene.image(), new EvacuatedBackups(Instant.EPOCH, Map.of(DB, true)));
+        var image = Observations.add(scene.image(), new StoredBackups(Map.of(DB, 1), Map.of()));
 
         var plan = RestorePlan.of(image, "m1", RestoreMode.EVERYTHING);
 

@@ -2,6 +2,7 @@ package dev.pileus.model.request;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.ConfigUpdate;
@@ -13,6 +14,8 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.exports.BackupArchive;
 import dev.pileus.model.exports.ImportPlan;
+import dev.pileus.model.internal.state.StoredBackups;
+import dev.pileus.model.plan.EvacuationMode;
 import dev.pileus.model.schedules.SnapshotSettings;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
@@ -57,6 +60,69 @@ class ArchiveRequestIT {
         @Test
         void exportsImportsAndSchedules(IncusCluster real) throws Exception {
             check(real);
+        }
+
+        @Test
+        void restoresNoReferenceToWhatIsGone(IncusCluster real) throws Exception {
+            var old = new InstanceKey("default", "old");
+            var file = folder.resolve("old.tar.gz");
+            real.client("init", "--empty", "old", "--target", "m1");
+            real.client(
+                    "config",
+                    "set",
+                    "old",
+                    "volatile.cluster.group=g",
+                    "volatile.evacuate.origin=m9");
+            real.client("snapshot", "create", "old", "s");
+            real.client("export", "old", file.toString());
+            real.client(
+                    "config",
+                    "set",
+                    "old",
+                    "volatile.cluster.group=default",
+                    "volatile.evacuate.origin=");
+            try (var console = new LiveRequests(Peers.overHttps(real, "m1"))) {
+                var reverted = console.run(new InstanceRequest.Revert(old, "s"));
+                console.run(
+                        new ArchiveRequest.ImportInstance(
+                                new Entity.Instance("default", "older"), file, "", ""));
+
+                assertThat(LiveRequests.said(reverted.remarks()))
+                        .contains("volatile.cluster.group=g");
+                assertThat(
+                                real.client(
+                                                "list",
+                                                "old",
+                                                "-fcsv",
+                                                "-cn,volatile.cluster.group,volatile.evacuate.origin")
+                                        .lines())
+                        .containsExactly("old,default,", "older,,");
+            }
+            real.client("delete", "old", "older");
+        }
+
+        @Test
+        void refusesMovesWhileTheServerStoresABackup(IncusCluster real) throws Exception {
+            var kept = new InstanceKey("default", "kept");
+            var move = new InstanceRequest.Move(List.of(kept), "m2");
+            var evacuation = new MemberRequest.Evacuate("m3", EvacuationMode.AUTOMATIC);
+            real.client("init", "--empty", "kept", "--target", "m3");
+            try (var console = new LiveRequests(Peers.overHttps(real, "m1"))) {
+                console.awaitImage(image -> StoredBackups.of(image).counts().containsKey(kept));
+                real.client("query", "--wait", "-XPOST", "-d{}", "/1.0/instances/kept/backups");
+                console.awaitImage(
+                        _ -> LiveRequests.said(console.plan(move).obstacles()).contains("Backups"));
+
+                assertThat(LiveRequests.said(console.plan(evacuation).obstacles()))
+                        .contains("kept could not return to m3");
+                assertThatThrownBy(() -> real.client("move", "kept", "--target", "m2"))
+                        .hasMessageContaining("backups");
+
+                real.client("query", "--wait", "-XDELETE", "/1.0/instances/kept/backups/backup0");
+                console.awaitImage(_ -> console.plan(move).obstacles().isEmpty());
+                console.run(move);
+            }
+            real.client("delete", "kept");
         }
     }
 

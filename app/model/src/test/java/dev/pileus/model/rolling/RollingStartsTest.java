@@ -3,10 +3,12 @@ package dev.pileus.model.rolling;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.internal.state.Observations;
+import dev.pileus.model.internal.state.StoredBackups;
 import dev.pileus.model.internal.ties.BridgeForwards;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
+import dev.pileus.model.store.InstanceKey;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -24,6 +26,18 @@ class RollingStartsTest {
 
         assertThat(FakeConsole.texts(plan().obstacles()))
                 .contains("db will not start on m2", "p/v");
+    }
+
+    @Test
+    void aBlockedWayBackIsAnObstacle() {
+        var backups = new StoredBackups(Map.of(new InstanceKey("default", "db"), 1), Map.of());
+        var image = Observations.add(scene.running("m1", "db").image(), backups);
+
+        var plan =
+                RollingPlan.of(
+                        FakeConsole.request(RollingRequest.Job.REBOOT, List.of("m1")), image);
+
+        assertThat(FakeConsole.texts(plan.obstacles())).contains("db could not return to m1");
     }
 
     @Test

@@ -13,7 +13,7 @@ public final class ApiObservers {
                                     JoinTimes.OBSERVER,
                                     new AvailabilityObserver(),
                                     new UsageObserver(),
-                                    new EvacuatedBackups.Observer(),
+                                    new StoredBackups.Observer(),
                                     new PlacementGroups.Observer(),
                                     new IdentityView.Observer()),
                             ServiceLoader.load(

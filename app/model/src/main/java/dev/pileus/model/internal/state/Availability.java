@@ -55,6 +55,16 @@ public record Availability(Map<Item, State> states) {
             return state(new Item(member, Kind.POOL, "", pool), withPoolWarning);
         }
 
+        /// Returns the pool of the root disk among the devices, if the member cannot use it.
+        public Optional<String> lostRootPool(
+                String member, Map<String, Map<String, String>> devices) {
+            return devices.values().stream()
+                    .filter(device -> "/".equals(device.get("path")))
+                    .map(root -> root.getOrDefault("pool", ""))
+                    .filter(pool -> ofPool(member, pool) == State.UNAVAILABLE)
+                    .findFirst();
+        }
+
         public State ofNetwork(String member, String project, String name) {
             return state(new Item(member, Kind.NETWORK, project, name), withNetworkWarning);
         }

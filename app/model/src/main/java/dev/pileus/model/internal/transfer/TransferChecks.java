@@ -8,6 +8,7 @@ import dev.pileus.model.internal.backup.restore.TargetCheck;
 import dev.pileus.model.internal.effect.Affected.Type;
 import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.instances.copies.DeviceFilters;
+import dev.pileus.model.internal.references.PlacementKeys;
 import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.internal.state.ShutdownLimit;
 import dev.pileus.model.internal.transfer.TransferOptions.Kind;
@@ -60,6 +61,10 @@ final class TransferChecks {
         cautions.addAll(Surroundings.of(survey, source.definitions()));
         checkSnapshots();
         checkTarget();
+        obstacles.addAll(UnavailableResources.of(survey, source));
+        effects.addAll(
+                PlacementKeys.effects(
+                        instance, survey.options().copy(), List.of(), target.image()));
         return new TransferPlan(
                 survey,
                 obstacles.stream().distinct().toList(),

@@ -6,6 +6,7 @@ import dev.pileus.model.internal.apart.CautionedCreation;
 import dev.pileus.model.internal.edits.SharedEdit;
 import dev.pileus.model.internal.members.AbsentMembers;
 import dev.pileus.model.internal.members.HostServicePlan;
+import dev.pileus.model.internal.planning.RefusedPlan;
 import dev.pileus.model.internal.resource.EditableInstance;
 import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.request.ChangeRequest;
@@ -27,6 +28,10 @@ final class Drafts {
             ClusterImage image,
             PlanningContext context) {
         var draft = request.draft(image, context);
+        var refusal = new KnownRefusals(image).of(request).findFirst();
+        if (refusal.isPresent() && draft.obstacles().isEmpty()) {
+            return new RefusedPlan(draft, refusal.get(), false);
+        }
         return switch (request) {
             case MemberRequest.Evacuate(var member, _) ->
                     HostServicePlan.evacuation(draft, image, member);

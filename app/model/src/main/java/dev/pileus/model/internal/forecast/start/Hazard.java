@@ -1,5 +1,7 @@
 package dev.pileus.model.internal.forecast.start;
 
+import java.util.Set;
+
 /// What a [StartRisk] is about. Plan files and the files of rolling runs hold the text keys.
 public enum Hazard {
     PROXY_CONNECTS("plan.outage.connect"),
@@ -26,8 +28,11 @@ public enum Hazard {
     ROOM_ESTIMATED("plan.start.roomEstimated"),
     ROOM_UNREAD("plan.start.roomUnread"),
     SETTING("plan.start.setting"),
+    SOURCE_POOL("plan.start.sourcePool"),
     STATUS_UNREAD("plan.start.statusUnread"),
     UNKNOWN_DEVICE("plan.start.unknownDevice"),
+    UNTRUSTED("plan.start.untrusted"),
+    NO_WAY_BACK("plan.start.noWayBack"),
     USE_UNREAD("plan.start.useUnread"),
     MISSING_VOLUME("plan.start.volume"),
     ADDRESS_TAKEN("plan.taken.address"),
@@ -49,6 +54,10 @@ public enum Hazard {
     REPLICAS_UNASKED("replicas.unasked"),
     REPLICAS_UNPROVEN("replicas.unproven"),
     PLACEMENT_GROUP("services.placementGroup");
+
+    /// The faults that Health reports. A plan that is certain to meet one is refused.
+    static final Set<Hazard> FINDINGS =
+            Set.of(BACKUPS, NETWORK, POOL, SOURCE_POOL, UNTRUSTED, NO_WAY_BACK);
 
     private final String textKey;
 

@@ -1,7 +1,13 @@
 package dev.pileus.model.internal.forecast.start;
 
 import dev.pileus.model.internal.state.ShutdownLimit;
+import dev.pileus.model.internal.state.StoredBackups;
+import dev.pileus.model.plan.Destination;
+import dev.pileus.model.plan.EvacuationPlan;
+import dev.pileus.model.plan.InstanceForecast;
 import dev.pileus.model.plan.Plan;
+import dev.pileus.model.store.ClusterImage;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -33,6 +39,31 @@ public record MaintenanceForecast<P extends Plan>(
     /// Returns the risks that a copy or a start fails.
     public List<StartRisk> failures() {
         return risks.stream().filter(risk -> !risk.cause().isOutage()).toList();
+    }
+
+    /// Returns the [#failures], and that of the restore which must follow an evacuation.
+    public List<StartRisk> failuresWithReturn(ClusterImage image) {
+        var all = new ArrayList<>(failures());
+        if (plan instanceof EvacuationPlan evacuation) {
+            var backups = StoredBackups.of(image);
+            var pinned =
+                    evacuation.instances().stream()
+                            .filter(MaintenanceForecast::leaves)
+                            .map(InstanceForecast::key)
+                            .filter(key -> image.instance(key).filter(backups::pin).isPresent())
+                            .toList();
+            if (!pinned.isEmpty()) {
+                var cause = StartRisk.Cause.certain(Hazard.NO_WAY_BACK, "").duringCopy();
+                all.addFirst(new StartRisk(cause, pinned, List.of(plan.member())));
+            }
+        }
+        return all;
+    }
+
+    private static boolean leaves(InstanceForecast instance) {
+        return instance.destination() instanceof Destination.NotPredictable(var cause)
+                ? cause != Destination.Cause.POOL_KIND
+                : !instance.destination().targets().isEmpty();
     }
 
     /// Returns what breaks although the plan succeeds.

@@ -4,6 +4,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.model.internal.forecast.start.StartRisk.Cause;
 import dev.pileus.model.internal.forecast.start.StartRisk.Stage;
 import dev.pileus.model.internal.state.Availability;
+import dev.pileus.model.internal.state.MemberCertificates;
 import dev.pileus.model.plan.UserImpact;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
@@ -71,7 +72,8 @@ public final class StartForecast {
                         new PoolStatusCheck(availability),
                         new PoolRoomCheck(image, residents),
                         new AttachedVolumeCheck(image),
-                        new RestoreBackupCheck(image),
+                        new DepartureCheck(
+                                image, availability, MemberCertificates.untrusted(image), lasting),
                         new ProjectGroupCheck(image),
                         new NetworkStatusCheck(image, availability, usage),
                         new HostDeviceCheck(image, usage),
@@ -128,6 +130,14 @@ public final class StartForecast {
             neighbours.add(expected, targets);
         }
         return prospect;
+    }
+
+    /// Returns why the server refuses to start instances on their own members.
+    public static List<StartRisk> refusedStarts(ClusterImage image, List<Instance> instances) {
+        var starts = ofMoves(image);
+        instances.forEach(instance ->
+                starts.add(instance, List.of(instance.location()), ArrivalMode.STARTED));
+        return starts.risks().stream().filter(StartRisk::isRefusal).toList();
     }
 
     /// Returns the risks of all arrivals so far, failures before outages, the surest first.

@@ -106,6 +106,11 @@ public record StartRisk(Cause cause, List<InstanceKey> instances, List<String> t
         return cause.likelihood() == Likelihood.CERTAIN && !cause.isOutage();
     }
 
+    /// Returns whether the risk is an obstacle: a certain failure whose cause Health reports.
+    public boolean isRefusal() {
+        return isCertain() && Hazard.FINDINGS.contains(hazard());
+    }
+
     public Hazard hazard() {
         return cause.hazard();
     }
@@ -115,7 +120,9 @@ public record StartRisk(Cause cause, List<InstanceKey> instances, List<String> t
                 switch (cause.stage()) {
                     case COPY ->
                             worded(
-                                    "plan.start.copyFails",
+                                    hazard() == Hazard.NO_WAY_BACK
+                                            ? "plan.start.returnFails"
+                                            : "plan.start.copyFails",
                                     "plan.start.copyMayFail",
                                     "plan.start.unread");
                     case START ->

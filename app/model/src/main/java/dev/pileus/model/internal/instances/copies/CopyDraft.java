@@ -5,6 +5,7 @@ import dev.pileus.api.StatusCode;
 import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.internal.effect.Affected;
 import dev.pileus.model.internal.effect.Effect;
+import dev.pileus.model.internal.forecast.start.StartForecast;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
@@ -151,6 +152,8 @@ final class CopyDraft {
                                 : command,
                         OfflineTask.of(found, power, operation)));
         if (runs) {
+            StartForecast.refusedStarts(cluster, List.of(found))
+                    .forEach(risk -> obstacles.add(risk.remark()));
             start(afterwards);
         }
     }

@@ -1,8 +1,9 @@
-package dev.pileus.model.health;
+package dev.pileus.model.internal.state;
 
 import dev.pileus.api.Certificate;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.store.UnreadPart;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -10,10 +11,10 @@ import java.util.stream.Collectors;
 ///
 /// @param leftover certificates that are named after no member
 /// @param without the members after which no certificate is named
-record MemberCertificates(List<Certificate> leftover, List<MemberImage> without) {
+public record MemberCertificates(List<Certificate> leftover, List<MemberImage> without) {
     private static final int SHORT_FINGERPRINT = 12;
 
-    static MemberCertificates of(ClusterImage image) {
+    public static MemberCertificates of(ClusterImage image) {
         var ofServers =
                 image.certificates().stream().filter(MemberCertificates::isOfServer).toList();
         var names = ofServers.stream().map(Certificate::name).collect(Collectors.toSet());
@@ -22,13 +23,13 @@ record MemberCertificates(List<Certificate> leftover, List<MemberImage> without)
                 image.members().stream().filter(one -> !names.contains(one.name())).toList());
     }
 
-    static boolean isOfServer(Certificate entry) {
+    public static boolean isOfServer(Certificate entry) {
         return entry.type().equals("server");
     }
 
     /// Returns a finding's subject for a certificate: its name and short fingerprint, since names
     /// are not unique in the trust store.
-    static String subject(Certificate entry) {
+    public static String subject(Certificate entry) {
         var fingerprint = entry.fingerprint();
         return entry.name()
                 + "@"
@@ -37,7 +38,20 @@ record MemberCertificates(List<Certificate> leftover, List<MemberImage> without)
 
     /// Returns whether renamed members could explain why members and `server` certificates do not
     /// match: servers keep the certificate under the former name.
-    boolean mayBeRenamed() {
+    public boolean mayBeRenamed() {
         return !without.isEmpty() && leftover.size() >= without.size();
+    }
+
+    /// Returns the members that the others certainly refuse: the whole trust store is known, and
+    /// none of its certificates can be theirs.
+    public static List<String> untrusted(ClusterImage image) {
+        var match = of(image);
+        boolean certain =
+                image.isCurrent(UnreadPart.Part.CERTIFICATES)
+                        && !image.isRestricted()
+                        && !IdentityView.in(image).mayMiss("")
+                        && match.leftover.isEmpty()
+                        && match.without.size() < image.members().size();
+        return certain ? match.without.stream().map(MemberImage::name).toList() : List.of();
     }
 }
