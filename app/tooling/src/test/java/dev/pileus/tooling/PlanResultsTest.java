@@ -45,6 +45,7 @@ class PlanResultsTest {
                     entry("ExportPlan$Export", READS),
                     entry("HostServicePlan", WRAPS),
                     entry("JoinPlan$Join", "its caller follows the join in the cluster's state"),
+                    entry("MaintenancePlan", WRAPS),
                     entry("MissingSubject", READS),
                     entry("ProofPlan", "ProofRun states the result"),
                     entry("Reconfiguration", REPAIRS),

@@ -3,10 +3,10 @@ package dev.pileus.desktop.members;
 import dev.pileus.desktop.map.MapActions.DragForecast;
 import dev.pileus.model.internal.forecast.start.MaintenanceForecast;
 import dev.pileus.model.internal.forecast.start.StartRisk;
+import dev.pileus.model.internal.members.RemovalPlan;
 import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.internal.wiring.Footprints;
 import dev.pileus.model.members.CautionTexts;
-import dev.pileus.model.members.MemberRemoval;
 import dev.pileus.model.members.QuorumTexts;
 import dev.pileus.model.plan.Destination;
 import dev.pileus.model.plan.EvacuationPlan;
@@ -84,7 +84,7 @@ public final class Forecasts {
     }
 
     /// Summarizes a removal, or gives its first obstacle.
-    DragForecast of(MemberRemoval plan) {
+    DragForecast of(RemovalPlan plan) {
         var unasked = plan.ceph().obstacles();
         var obstacles = plan.obstacles().stream().filter(one -> !unasked.contains(one)).toList();
         if (!obstacles.isEmpty()) {

@@ -7,6 +7,8 @@ import dev.pileus.desktop.map.MapActions.DragForecast;
 import dev.pileus.desktop.map.MapActions.TrayProgress;
 import dev.pileus.desktop.plan.Proposal;
 import dev.pileus.model.internal.forecast.start.MaintenanceForecast;
+import dev.pileus.model.internal.members.RemovalPlan;
+import dev.pileus.model.internal.wiring.Drafts;
 import dev.pileus.model.members.InstanceTexts;
 import dev.pileus.model.operations.OperationBoard;
 import dev.pileus.model.operations.OperationWork;
@@ -98,7 +100,8 @@ public final class Maintenance {
         return () ->
                 forecasts
                         .refusal(request, image)
-                        .orElseGet(() -> forecasts.of(request.draft(image, planning)));
+                        .orElseGet(() ->
+                                forecasts.of((RemovalPlan) Drafts.typed(request, image, planning)));
     }
 
     void forecastInBackground(Supplier<DragForecast> forecast, Consumer<DragForecast> receiver) {

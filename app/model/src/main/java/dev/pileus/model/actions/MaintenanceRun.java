@@ -1,46 +1,21 @@
 package dev.pileus.model.actions;
 
-import dev.pileus.api.MemberStatus;
-import dev.pileus.api.Operation;
-import dev.pileus.base.internal.Retry;
-import dev.pileus.client.Accepted;
-import dev.pileus.client.ClientException;
-import dev.pileus.client.Failure;
-import dev.pileus.client.OperationCalls.OperationOutcome;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.actions.PlanResult.Ending;
-import dev.pileus.model.internal.maintenance.DisplacedInstances;
-import dev.pileus.model.internal.maintenance.LeaderHeartbeat;
-import dev.pileus.model.internal.power.InstanceStop;
-import dev.pileus.model.internal.readback.ReadBack;
-import dev.pileus.model.internal.state.OperationKind;
-import dev.pileus.model.internal.state.ShutdownLimit;
-import dev.pileus.model.plan.EvacuationPlan;
+import dev.pileus.model.internal.maintenance.MaintenanceRunner;
+import dev.pileus.model.internal.steps.ReleasedTasks;
 import dev.pileus.model.plan.Plan;
-import dev.pileus.model.plan.PlanStep;
-import dev.pileus.model.plan.PlanStep.Sentence;
-import dev.pileus.model.store.InstanceKey;
-import dev.pileus.model.text.Phrase;
-import java.net.HttpURLConnection;
+import dev.pileus.model.plan.internal.ReleasedForecasts;
 import java.time.Duration;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Runs an evacuation or restore plan and reports its result. The progress is read separately, from
 /// the server's operation in the live cluster image (see [PlanProgress]).
 public final class MaintenanceRun {
-    private static final Logger LOG = LoggerFactory.getLogger(MaintenanceRun.class);
-
-    /// How long all members may be unreachable before the wait for the operation is given up;
-    /// longer than a daemon restart takes.
-    private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(2);
 
     private final ServerApi server;
     private final Duration silence;
 
     public MaintenanceRun(ServerApi server) {
-        this(server, IDLE_TIMEOUT);
+        this(server, MaintenanceRunner.IDLE_TIMEOUT);
     }
 
     MaintenanceRun(ServerApi server, Duration silence) {
@@ -53,232 +28,14 @@ public final class MaintenanceRun {
     ///
     /// @throws IllegalArgumentException if the plan has obstacles
     public PlanResult carryOut(Plan plan) {
-        if (!plan.canRun()) {
-            throw new IllegalArgumentException("Cannot run: " + plan.obstacles());
-        }
-        return result(plan, ending(plan));
-    }
-
-    /// Runs the steps in order and stops at the first one that does not succeed.
-    private Ending ending(Plan plan) {
-        if (plan instanceof EvacuationPlan evacuation) {
-            var failure = new ReplicaMoves(server, evacuation).run();
-            if (failure.isPresent()) {
-                return failure.get();
-            }
-        }
-        for (var step : plan.steps()) {
-            var ending =
-                    step.sentence() instanceof Sentence.Restore(var member, _)
-                            ? restore(step, member)
-                            : run(step);
-            if (!(ending instanceof Ending.Done)) {
-                return ending;
-            }
-        }
-        return new Ending.Done();
-    }
-
-    /// Restores a member once the leader has its heartbeat, and starts again what a failed restore
-    /// has stopped.
-    private Ending restore(PlanStep step, String member) {
-        var missed = LeaderHeartbeat.await(server, member);
-        if (Thread.currentThread().isInterrupted()) {
-            return new Ending.NotBegun(step.request(), member, new Failure.Interrupted());
-        }
-        if (missed.isPresent()) {
-            var refusal =
-                    new Failure.Refused(
-                            HttpURLConnection.HTTP_UNAVAILABLE, missed.get().lastMessage());
-            return new Ending.NotBegun("GET /1.0/warnings", missed.get().location(), refusal);
-        }
-        List<InstanceKey> running;
-        try {
-            running = DisplacedInstances.running(server.instances().list(), member);
-        } catch (ClientException unread) {
-            return Request.notBegun(unread);
-        }
-        var ending = run(step);
-        if (ending instanceof Ending.Failed || ending instanceof Ending.MemberLost) {
-            DisplacedInstances.startAgain(server, running);
-        }
-        return ending;
-    }
-
-    /// Runs one step. As in an evacuation, an ephemeral instance that does not shut down is stopped
-    /// by force; one that is already gone counts as stopped.
-    private Ending run(PlanStep step) {
-        var ending = new Request(server, step, silence, false).run();
-        if (!(step.sentence() instanceof Sentence.StopEphemeral(_, var instance))) {
-            return ending;
-        }
-        if (ending instanceof Ending.Failed) {
-            ending = new Request(server, step, silence, true).run();
-            if (ending instanceof Ending.Done) {
-                var forced = Phrase.of("pause.forced.ephemeral", instance.title());
-                ReadBack.running().ifPresent(readBack -> readBack.note(forced));
-            }
-        }
-        return ending instanceof Ending.NotBegun(_, _, Failure.Refused(var status, _))
-                        && status == HttpURLConnection.HTTP_NOT_FOUND
-                ? new Ending.Done()
-                : ending;
-    }
-
-    private PlanResult result(Plan plan, Ending ending) {
-        if (ending instanceof Ending.NotBegun(var _, var _, Failure.Interrupted _)) {
-            return new PlanResult(plan, ending, List.of());
-        }
-        try {
-            var members = server.members().list();
-            return new PlanCheck(plan, members, server.instances().list()).result(ending);
-        } catch (ClientException unreadable) {
-            LOG.warn("What became of the instances could not be read", unreadable);
-            return new PlanResult(plan, ending, List.of());
-        }
-    }
-
-    /// Sends the request of one step and waits for its operation to end. Tolerates the loss of
-    /// single members, and for a limited time the loss of all.
-    ///
-    /// @param silence how long all members may be unreachable
-    /// @param force whether a stop does not wait for the instance to shut down
-    private record Request(ServerApi server, PlanStep step, Duration silence, boolean force) {
-        /// The timeout of one request that waits for the operation, which itself may take hours.
-        private static final Duration NEWS = Duration.ofMinutes(1);
-
-        private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
-
-        Ending run() {
-            try {
-                return switch (send()) {
-                    case Accepted.Done() -> new Ending.Done();
-                    case Accepted.Running(var operation) -> follow(operation);
-                };
-            } catch (ClientException e) {
-                LOG.warn("{} on {} failed", e.request(), e.endpoint(), e);
-                return mayHaveBegun(e.failure()) ? find(e) : notBegun(e);
-            }
-        }
-
-        private Accepted send() {
-            return switch (step.sentence()) {
-                case Sentence.Evacuate(var member, var mode) ->
-                        server.members().evacuate(member, mode.word());
-                case Sentence.Restore(var member, var mode) ->
-                        server.members().restore(member, mode.word());
-                case Sentence.StopEphemeral(_, var instance) -> stop(instance);
-            };
-        }
-
-        private Accepted stop(InstanceKey key) {
-            if (force) {
-                return InstanceStop.requestForce(server, key);
-            }
-            var instance = server.instances().get(key.project(), key.name()).value();
-            return InstanceStop.requestShutdown(server, ShutdownLimit.beforeForce(instance));
-        }
-
-        private static boolean mayHaveBegun(Failure failure) {
-            return failure instanceof Failure.ConnectionLost || failure instanceof Failure.NoAnswer;
-        }
-
-        private static Ending notBegun(ClientException e) {
-            return new Ending.NotBegun(e.request(), e.endpoint().toString(), e.failure());
-        }
-
-        /// Searches the running operations after a lost response, since the request may have been
-        /// accepted. Finding none proves nothing: the operation may have ended already.
-        private Ending find(ClientException lost) {
-            try {
-                return server.operations().list().stream()
-                        .filter(this::isOurs)
-                        .findFirst()
-                        .map(this::follow)
-                        .orElseGet(this::unseen);
-            } catch (ClientException alsoLost) {
-                lost.addSuppressed(alsoLost);
-                return unseen();
-            }
-        }
-
-        private boolean isOurs(Operation operation) {
-            return !operation.isFinished()
-                    && switch (step.sentence()) {
-                        case Sentence.Evacuate(var member, var _) ->
-                                is(operation, OperationKind.EVACUATING_MEMBER, member);
-                        case Sentence.Restore(var member, var _) ->
-                                is(operation, OperationKind.RESTORING_MEMBER, member);
-                        case Sentence.StopEphemeral _ -> false;
-                    };
-        }
-
-        private static boolean is(Operation operation, OperationKind kind, String member) {
-            return OperationKind.of(operation) == kind && operation.location().equals(member);
-        }
-
-        private Ending follow(Operation begun) {
-            var operation = begun;
-            var heard = System.nanoTime();
-            while (true) {
-                try {
-                    var outcome = server.operations().await(operation, NEWS);
-                    if (!(outcome instanceof OperationOutcome.StillRunning(var running))) {
-                        return ending(outcome);
-                    }
-                    operation = running;
-                    heard = System.nanoTime();
-                } catch (ClientException lost) {
-                    if (isOffline()) {
-                        return new Ending.MemberLost(step.request());
-                    }
-                    if (System.nanoTime() - heard > silence.toNanos() || !mayTryAgain(lost)) {
-                        LOG.warn("The end of {} was not seen", operation.id(), lost);
-                        return unseen();
-                    }
-                }
-            }
-        }
-
-        /// Returns whether the cluster answers but the member that is being evacuated or restored
-        /// is offline; false if the cluster cannot be asked.
-        private boolean isOffline() {
-            var member = step.sentence().member();
-            try {
-                var status = server.members().get(member).value().condition();
-                return status == MemberStatus.OFFLINE
-                        || (status.inMaintenance() && !answers(member));
-            } catch (ClientException unknown) {
-                return false;
-            }
-        }
-
-        /// Returns false if the cluster refuses a request that targets the member. This probe is
-        /// needed since a maintenance status such as Evacuated hides that the member is offline.
-        private boolean answers(String member) {
-            try {
-                server.server().get(member);
-                return true;
-            } catch (ClientException failure) {
-                return !(failure.failure() instanceof Failure.Refused);
-            }
-        }
-
-        private Ending ending(OperationOutcome outcome) {
-            return switch (outcome) {
-                case OperationOutcome.Succeeded _ -> new Ending.Done();
-                case OperationOutcome.Failed(var _, var words) ->
-                        new Ending.Failed(step.request(), words);
-                case OperationOutcome.Forgotten _, OperationOutcome.StillRunning _ -> unseen();
-            };
-        }
-
-        private Ending unseen() {
-            return new Ending.Unseen(step.request());
-        }
-
-        private static boolean mayTryAgain(ClientException lost) {
-            return !(lost.failure() instanceof Failure.Interrupted) && Retry.pause(POLL_INTERVAL);
-        }
+        var runner =
+                new MaintenanceRunner(
+                        ReleasedTasks.context(server), ReleasedForecasts.decode(plan), silence);
+        var result = runner.run().result();
+        var judged =
+                result.isDone() && result.instances().isEmpty()
+                        ? runner.check(result.ending())
+                        : result;
+        return new PlanResult(plan, judged.ending(), judged.instances());
     }
 }

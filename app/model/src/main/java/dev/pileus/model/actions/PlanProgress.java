@@ -1,33 +1,19 @@
 package dev.pileus.model.actions;
 
-import dev.pileus.api.Instance;
-import dev.pileus.api.Operation;
-import dev.pileus.model.internal.expected.InstanceGoal;
+import dev.pileus.model.internal.maintenance.MaintenanceProgress;
 import dev.pileus.model.plan.Plan;
+import dev.pileus.model.plan.internal.ReleasedForecasts;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.function.Function;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /// The progress of a running evacuation or restore for each instance, derived from one snapshot of
 /// the cluster's state.
 ///
 /// @param stages in the plan's order
 public record PlanProgress(SequencedMap<InstanceKey, Stage> stages) {
-    /// The metadata key of the operation's progress text. Restores use the same key.
-    private static final String TEXT = "evacuation_progress";
-
-    /// Matches e.g. `Migrating "i3" in project "default" to "m1"`; newer servers append the
-    /// transfer progress.
-    private static final Pattern FORM =
-            Pattern.compile("(Stopping|Migrating|Starting) \"([^\"]+)\" in project \"([^\"]+)\".*");
-
     public PlanProgress {
         stages = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(stages));
     }
@@ -45,81 +31,11 @@ public record PlanProgress(SequencedMap<InstanceKey, Stage> stages) {
     /// instance's state. Servers start on instances in order but may handle several at once, so an
     /// earlier instance counts as done only when it has moved, started or stopped as planned.
     public static PlanProgress of(Plan plan, ClusterImage image) {
-        var present = present(plan.member(), image);
-        var goals = InstanceGoal.of(plan);
-        boolean known = present.filter(now -> goals.stream().anyMatch(now::isAbout)).isPresent();
-        Map<InstanceKey, Instance> instances =
-                image.instances().stream()
-                        .collect(
-                                Collectors.toMap(
-                                        InstanceKey::of, Function.identity(), (one, _) -> one));
-        var stages = new LinkedHashMap<InstanceKey, Stage>();
-        boolean before = known;
-        for (var goal : goals) {
-            var now = present.filter(it -> it.isAbout(goal));
-            before &= now.isEmpty();
-            boolean met =
-                    goal.changesSomething()
-                            && Optional.ofNullable(instances.get(goal.key()))
-                                    .filter(goal::isMetBy)
-                                    .isPresent();
-            var begun =
-                    Optional.ofNullable(instances.get(goal.key()))
-                            .map(one -> begun(goal, one))
-                            .orElse(Stage.MOVING);
-            var otherwise = met ? Stage.DONE : before ? begun : Stage.WAITING;
-            stages.put(goal.key(), now.map(Present::stage).orElse(otherwise));
-        }
-        return new PlanProgress(stages);
-    }
-
-    /// Returns the stage of an instance that the server has begun to process.
-    private static Stage begun(InstanceGoal goal, Instance instance) {
-        if (!goal.isRightPlace(goal.from()) && instance.location().equals(goal.from())) {
-            return Stage.MOVING;
-        }
-        return switch (goal.power()) {
-            case UP -> instance.isUp() ? Stage.DONE : Stage.STARTING;
-            case DOWN -> instance.isUp() ? Stage.STOPPING : Stage.DONE;
-            case ANY -> Stage.DONE;
-        };
+        return MaintenanceProgress.of(ReleasedForecasts.decode(plan), image);
     }
 
     /// Returns the number of instances that the server has finished processing.
     public int done() {
         return (int) stages.values().stream().filter(Stage.DONE::equals).count();
-    }
-
-    private record Present(InstanceKey instance, Stage stage) {
-        boolean isAbout(InstanceGoal goal) {
-            return goal.key().equals(instance);
-        }
-    }
-
-    private static Optional<Present> present(String member, ClusterImage image) {
-        return image.operations().stream()
-                .filter(operation -> operation.location().equals(member))
-                .filter(operation -> !operation.isFinished())
-                .map(PlanProgress::present)
-                .flatMap(Optional::stream)
-                .findFirst();
-    }
-
-    private static Optional<Present> present(Operation operation) {
-        var matcher = FORM.matcher(operation.text(TEXT));
-        return matcher.matches()
-                ? Optional.of(
-                        new Present(
-                                new InstanceKey(matcher.group(3), matcher.group(2)),
-                                stage(matcher.group(1))))
-                : Optional.empty();
-    }
-
-    private static Stage stage(String verb) {
-        return switch (verb) {
-            case "Stopping" -> Stage.STOPPING;
-            case "Starting" -> Stage.STARTING;
-            default -> Stage.MOVING;
-        };
     }
 }

@@ -29,7 +29,7 @@ public record PlanResult(Plan plan, Ending ending, List<InstanceResult> instance
     /// Returns whether the instances were compared with the plan after the run; false if they could
     /// not be read.
     public boolean isChecked() {
-        return !instances.isEmpty() || InstanceGoal.of(plan).isEmpty();
+        return !instances.isEmpty() || InstanceGoal.predicted(plan).isEmpty();
     }
 
     /// Returns the instances that must be started manually.

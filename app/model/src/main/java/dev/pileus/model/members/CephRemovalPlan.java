@@ -11,6 +11,7 @@ import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.Step;
+import dev.pileus.model.internal.members.RemovalRemarks;
 import dev.pileus.model.internal.steps.ReleasedTasks;
 import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.store.ClusterImage;

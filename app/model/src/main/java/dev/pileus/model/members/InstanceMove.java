@@ -7,6 +7,7 @@ import dev.pileus.model.internal.apart.ApartBreaks;
 import dev.pileus.model.internal.forecast.start.Hazard;
 import dev.pileus.model.internal.forecast.start.ReplicaStops;
 import dev.pileus.model.internal.forecast.start.StartRisk;
+import dev.pileus.model.internal.maintenance.MoveRisks;
 import dev.pileus.model.internal.maintenance.ReplicaReadiness;
 import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.state.ShutdownLimit;
@@ -91,11 +92,16 @@ public record InstanceMove(
             String target,
             Manner manner,
             long disk,
-            ShutdownLimit shutdown) {
+            ShutdownLimit shutdown,
+            MoveRisks warned) {
         /// The assumed transfer rate, that of a 1 Gbit/s network.
         private static final long BYTES_PER_SECOND = 100_000_000;
 
         private static final Duration RESTART = Duration.ofSeconds(10);
+
+        Move with(MoveRisks risks) {
+            return new Move(instance, from, target, manner, disk, shutdown, risks);
+        }
 
         /// Describes the downtime, with an estimated duration if the instance restarts and its disk
         /// usage is known.
@@ -136,8 +142,9 @@ public record InstanceMove(
 
     private InstanceMove cautioned(ClusterImage image) {
         var all = new ArrayList<>(ScriptedMoves.cautions(image, moves));
+        var risks = new ArrayList<StartRisk>();
         if (hindrances.isEmpty()) {
-            var risks = MoveStarts.risks(image, moves);
+            risks.addAll(MoveStarts.risks(image, moves));
             var refusals = MoveHindrances.among(risks);
             if (!refusals.isEmpty()) {
                 return new InstanceMove(moves, targets, refusals, commands, undone);
@@ -150,18 +157,18 @@ public record InstanceMove(
                                             Move::instance, Move::target, (first, _) -> first));
             all.addAll(ApartBreaks.ofMoves(image, places));
             var restarting = moves.stream().filter(move -> move.manner() == Manner.RESTARTS);
-            all.addAll(
+            var outages =
                     ReplicaStops.risks(
-                                    image,
-                                    restarting.map(Move::instance).collect(Collectors.toSet()))
-                            .stream()
-                            .map(StartRisk::remark)
-                            .toList());
+                            image, restarting.map(Move::instance).collect(Collectors.toSet()));
+            outages.forEach(risk -> all.add(risk.remark()));
+            risks.addAll(outages);
         }
-        if (undone.isEmpty()) {
-            all.addAll(TiedMoves.cautions(image, moves));
-        }
-        return new InstanceMove(moves, targets, hindrances, commands, undone, all);
+        var ties = TiedMoves.cautions(image, undone.isEmpty() ? moves : List.of());
+        ties.tied().ifPresent(all::add);
+        ties.doubtful().ifPresent(all::add);
+        var warned = new MoveRisks(List.copyOf(risks), ties.tied());
+        var assessed = moves.stream().map(move -> move.with(warned)).toList();
+        return new InstanceMove(assessed, targets, hindrances, commands, undone, all);
     }
 
     private static InstanceMove withoutCautions(

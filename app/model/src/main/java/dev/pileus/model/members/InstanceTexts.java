@@ -4,7 +4,6 @@ import dev.pileus.model.internal.state.PlacementGroups;
 import dev.pileus.model.plan.Destination;
 import dev.pileus.model.plan.InstanceForecast;
 import dev.pileus.model.plan.Reason;
-import dev.pileus.model.plan.UserImpact;
 import dev.pileus.model.scriptlet.ScriptletTexts;
 import dev.pileus.model.scriptlet.ScriptletVerdict;
 import dev.pileus.model.store.InstanceKey;
@@ -44,10 +43,6 @@ public final class InstanceTexts {
             case Destination.NotReached() -> Phrase.of("plan.to.notReached");
             case Destination.NotPredictable _ -> Phrase.of("plan.to.unknown");
         };
-    }
-
-    static Phrase meanwhile(UserImpact meanwhile) {
-        return Phrase.of("plan.meanwhile." + word(meanwhile));
     }
 
     /// Explains an instance's evacuation action and target, with the placement scriptlet's line

@@ -3,6 +3,7 @@ package dev.pileus.model.members;
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceState;
+import dev.pileus.model.internal.maintenance.MoveRisks;
 import dev.pileus.model.internal.state.ShutdownLimit;
 import dev.pileus.model.members.InstanceMove.Manner;
 import dev.pileus.model.members.InstanceMove.Move;
@@ -31,7 +32,8 @@ final class MoveManners {
                 target,
                 manner(instance),
                 disk,
-                ShutdownLimit.beforeForce(instance));
+                ShutdownLimit.beforeForce(instance),
+                MoveRisks.NONE);
     }
 
     /// Returns the move of an instance; a rescue if its member is unreachable and the instance can
@@ -52,7 +54,8 @@ final class MoveManners {
                 target,
                 ran ? Manner.RESCUED_AND_STARTED : Manner.RESCUED,
                 0,
-                ShutdownLimit.beforeForce(instance));
+                ShutdownLimit.beforeForce(instance),
+                MoveRisks.NONE);
     }
 
     /// Returns the move from a member that answers; with a restart if the server would refuse the
@@ -66,7 +69,8 @@ final class MoveManners {
                         target,
                         Manner.RESTARTS,
                         move.disk(),
-                        move.shutdown())
+                        move.shutdown(),
+                        move.warned())
                 : move;
     }
 

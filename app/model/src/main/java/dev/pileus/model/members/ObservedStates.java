@@ -2,6 +2,7 @@ package dev.pileus.model.members;
 
 import dev.pileus.model.actions.PlanProgress.Stage;
 import dev.pileus.model.change.PlanSheet.State;
+import dev.pileus.model.internal.members.MemberMaintenance;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.Map;
 /// read at different times, so a newer reading can show an earlier stage. Not thread-safe.
 public final class ObservedStates {
     private static final List<State> ORDER =
-            Arrays.stream(Stage.values()).map(MaintenancePlan::state).toList();
+            Arrays.stream(Stage.values()).map(MemberMaintenance::state).toList();
 
     private final Map<Object, State> furthest = new LinkedHashMap<>();
 

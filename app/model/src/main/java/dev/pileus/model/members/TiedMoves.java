@@ -8,6 +8,7 @@ import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Finds the devices that instance moves leave on the source member.
@@ -16,10 +17,12 @@ final class TiedMoves {
 
     private TiedMoves() {}
 
+    record Cautions(Optional<Remark> tied, Optional<Remark> doubtful) {}
+
     /// Returns a caution for the devices that stay behind, and one for the disks on pools that are
     /// not known to be shared. Disks come first, since a long list is cut off. Omits rescues, whose
     /// steps say what stays behind.
-    static List<Remark> cautions(ClusterImage image, List<InstanceMove.Move> moves) {
+    static Cautions cautions(ClusterImage image, List<InstanceMove.Move> moves) {
         var prediction = new InstancePrediction(image);
         var disks = new ArrayList<String>();
         var others = new ArrayList<String>();
@@ -41,16 +44,14 @@ final class TiedMoves {
             }
         }
         var tied = Stream.concat(disks.stream(), others.stream()).toList();
-        return Stream.concat(
-                        caution("members.move.tied", tied),
-                        caution("members.move.mayBeTied", doubtful))
-                .toList();
+        return new Cautions(
+                caution("members.move.tied", tied), caution("members.move.mayBeTied", doubtful));
     }
 
-    private static Stream<Remark> caution(String key, List<String> devices) {
+    private static Optional<Remark> caution(String key, List<String> devices) {
         return devices.isEmpty()
-                ? Stream.empty()
-                : Stream.of(
+                ? Optional.empty()
+                : Optional.of(
                         new Remark(
                                 Tone.CAUTION,
                                 Phrase.of(

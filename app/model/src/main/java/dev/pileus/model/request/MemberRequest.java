@@ -1,15 +1,15 @@
 package dev.pileus.model.request;
 
+import dev.pileus.model.internal.members.MemberMaintenance;
 import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.members.MemberEdit;
 import dev.pileus.model.members.MemberRemoval;
 import dev.pileus.model.plan.EvacuationMode;
-import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.RestoreMode;
 import dev.pileus.model.plan.RestorePlan;
+import dev.pileus.model.plan.internal.ReleasedForecasts;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
-import dev.pileus.model.store.MemberImage;
 import java.util.List;
 
 /// A change of cluster members.
@@ -28,11 +28,9 @@ public sealed interface MemberRequest extends ChangeRequest {
 
         @Override
         public MaintenancePlan draft(ClusterImage image, PlanningContext context) {
+            var plan = MemberMaintenance.evacuation(image, member, mode, context.commands(image));
             return new MaintenancePlan(
-                    EvacuationPlan.of(image, member, mode, context.remote()),
-                    context.commands(image),
-                    "",
-                    image.member(member).filter(MemberImage::hasManagedCeph).isPresent());
+                    ReleasedForecasts.encode(plan.forecast()), plan.commands(), "", plan.ceph());
         }
 
         @Override

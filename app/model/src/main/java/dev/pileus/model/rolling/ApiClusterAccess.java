@@ -25,6 +25,7 @@ import dev.pileus.model.internal.connections.Troubles;
 import dev.pileus.model.internal.maintenance.DisplacedInstances;
 import dev.pileus.model.internal.maintenance.LeaderHeartbeat;
 import dev.pileus.model.internal.readback.Poller;
+import dev.pileus.model.internal.members.MemberMaintenance;
 import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.readback.ResultReport;
 import dev.pileus.model.internal.readiness.InstanceCommand;
@@ -34,7 +35,6 @@ import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.internal.state.RunProgress;
 import dev.pileus.model.internal.steps.PlanRuns;
 import dev.pileus.model.internal.steps.RunResult;
-import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.rolling.VersionBoard.Standing;
 import dev.pileus.model.rolling.internal.HostInquiry;
 import dev.pileus.model.server.Capabilities;
@@ -282,7 +282,7 @@ final class ApiClusterAccess implements ClusterAccess {
     }
 
     @Override
-    public Future<RunResult> start(MaintenancePlan plan, boolean production) {
+    public Future<RunResult> start(MemberMaintenance plan, boolean production) {
         // The run has already compared the plan's cautions with the accepted ones.
         var consent = consent(Consent.to(plan), production);
         return inBackground(

@@ -3,12 +3,12 @@ package dev.pileus.model.rolling;
 import dev.pileus.client.internal.route.SshProblem;
 import dev.pileus.cloud.CephServices;
 import dev.pileus.model.connections.internal.WorkEvents.WorkEvent;
+import dev.pileus.model.internal.members.MemberMaintenance;
 import dev.pileus.model.internal.readback.ResultReport;
 import dev.pileus.model.internal.readiness.InstanceCommand;
 import dev.pileus.model.internal.readiness.ReadinessCheck;
 import dev.pileus.model.internal.state.RunProgress;
 import dev.pileus.model.internal.steps.RunResult;
-import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Remark;
 import java.time.Duration;
@@ -85,7 +85,7 @@ interface ClusterAccess {
     <T> T guarded(boolean production, Supplier<T> work);
 
     /// Starts an evacuation or a restore. Cancelling ends the wait, not the server's operation.
-    Future<RunResult> start(MaintenancePlan plan, boolean production);
+    Future<RunResult> start(MemberMaintenance plan, boolean production);
 
     /// Starts to read the results of an evacuation or a restore again.
     Future<ResultReport> readAgain(ResultReport report);

@@ -6,9 +6,9 @@ import dev.pileus.client.login.internal.LoginProblem;
 import dev.pileus.model.internal.forecast.start.MaintenanceForecast;
 import dev.pileus.model.internal.maintenance.DisplacedInstances;
 import dev.pileus.model.internal.steps.RunResult;
-import dev.pileus.model.members.MaintenancePlan;
+import dev.pileus.model.internal.members.MemberMaintenance;
+import dev.pileus.model.internal.readback.ResultReport;
 import dev.pileus.model.plan.StockCommands;
-import dev.pileus.model.plan.internal.ReleasedForecasts;
 import dev.pileus.model.rolling.Hold.Choice;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.MemberRun.StepState;
@@ -178,7 +178,7 @@ final class MaintenanceSteps implements AutoCloseable {
             Step step, MemberRun member, MaintenanceForecast<?> forecast, RunSurvey survey) {
         var commands = new StockCommands(survey.image().server().product(), "");
         // Omits the caution that Ceph was not checked, since CephGates checks it.
-        var plan = new MaintenancePlan(ReleasedForecasts.encode(forecast), commands, "", false);
+        var plan = new MemberMaintenance(forecast, commands, "", false);
         context.advance(
                 draft -> draft.step(member.name(), step, state -> state.begun(context.now())));
         own = Optional.of(context.cluster().start(plan, context.production()));

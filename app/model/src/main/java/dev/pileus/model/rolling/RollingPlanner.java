@@ -2,11 +2,10 @@ package dev.pileus.model.rolling;
 
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.health.CephSurvey;
+import dev.pileus.model.internal.members.MaintenanceTexts;
 import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.internal.state.IdentityView;
-import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.plan.Quorum;
-import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.MemberRun.StepState;
 import dev.pileus.model.rolling.RunState.Phase;
@@ -261,9 +260,7 @@ final class RollingPlanner {
             var plan = CapacityRules.evacuationPlan(image, member, request);
             obstacles.addAll(CapacityRules.problems(plan, image));
             CapacityRules.warnings(plan, turn).forEach(this::warn);
-            new MaintenancePlan(plan.plan(), new StockCommands(image.server().product(), ""))
-                    .acknowledgement()
-                    .ifPresent(statements::add);
+            MaintenanceTexts.acknowledgement(plan.plan()).ifPresent(statements::add);
             restarts.add(image, plan.plan());
         }
         CapacityRules.jointWarnings(image, request, leaving).forEach(this::warn);

@@ -62,7 +62,7 @@ class InstanceStopTest {
     void aMoveGrantsTheTimeThatTheInstanceHasWhenItStops() {
         shows(web("900")).answers(POWER, "{}").answers("POST /1.0/instances/web@m2", "{}");
 
-        new Relocation(WEB, "m2").moveWithRestart(client);
+        new Relocation(WEB, "m2").moveWithRestart(StepContext.detached(client));
 
         assertThat(stops()).singleElement().asString().contains("\"timeout\":900");
     }
@@ -71,7 +71,8 @@ class InstanceStopTest {
     void aMoveDoesNotStopAnInstanceThatHasBecomeEphemeral() {
         shows(web("").passing());
 
-        assertThatThrownBy(() -> new Relocation(WEB, "m2").moveWithRestart(client))
+        assertThatThrownBy(() ->
+                        new Relocation(WEB, "m2").moveWithRestart(StepContext.detached(client)))
                 .hasMessageContaining("members.move.ephemeral");
         assertThat(server.requests()).containsOnly(READ);
     }
@@ -81,7 +82,8 @@ class InstanceStopTest {
         shows(web("").status(StatusCode.STOPPED))
                 .refuses(POWER, 400, "The instance is already stopped");
 
-        assertThatThrownBy(() -> new Relocation(WEB, "m2").moveWithRestart(client))
+        assertThatThrownBy(() ->
+                        new Relocation(WEB, "m2").moveWithRestart(StepContext.detached(client)))
                 .hasMessageContaining("already stopped");
         assertThat(server.requests()).noneMatch(request -> request.contains(PauseMark.KEY));
     }

@@ -6,7 +6,6 @@ import dev.pileus.api.Json;
 import dev.pileus.api.MemberUpdate;
 import dev.pileus.client.ServerClient;
 import dev.pileus.cloud.Notice;
-import dev.pileus.model.actions.PlanResult;
 import dev.pileus.model.actions.Script;
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.PlanRunner;
@@ -260,18 +259,11 @@ class CephMemberPlansTest {
     }
 
     @Test
-    void saysBeforeAndAfterAnEvacuationThatCephWasNotAsked() {
+    void saysBeforeAnEvacuationThatCephWasNotAsked() {
         var plan =
                 new MemberRequest.Evacuate("m4", EvacuationMode.AUTOMATIC)
                         .draft(scene.image(), CONTEXT);
-        var result = new PlanResult(plan.plan(), new PlanResult.Ending.Done(), List.of());
-
-        var remarks =
-                plan.outcome(new MaintenanceAttempt(result, OutcomeTexts.headline(result)), true)
-                        .remarks();
 
         assertThat(texts(plan.sheet(ENGLISH).verdicts())).contains("Ceph was not asked");
-        assertThat(remarks).extracting(Remark::tone).containsExactly(Tone.CAUTION);
-        assertThat(texts(remarks)).startsWith("m4 is evacuated. Ceph was not asked");
     }
 }

@@ -11,6 +11,7 @@ import dev.pileus.model.actions.PlanResult.Ending;
 import dev.pileus.model.actions.PlanResult.InstanceResult;
 import dev.pileus.model.actions.PlanResult.InstanceResult.Verdict;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.internal.members.OutcomeTexts;
 import dev.pileus.model.plan.EvacuationMode;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.FailureImpact;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.actions.PlanProgress.Stage;
 import dev.pileus.model.change.PlanSheet.State;
+import dev.pileus.model.internal.members.MemberMaintenance;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -23,6 +24,6 @@ class ObservedStatesTest {
     }
 
     private static Map<Object, State> rows(Stage first, Stage second) {
-        return Map.of("a", MaintenancePlan.state(first), "b", MaintenancePlan.state(second));
+        return Map.of("a", MemberMaintenance.state(first), "b", MemberMaintenance.state(second));
     }
 }

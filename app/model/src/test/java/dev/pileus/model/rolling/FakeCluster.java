@@ -6,6 +6,7 @@ import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.connections.internal.WorkEvents.WorkEvent;
 import dev.pileus.model.health.CephSurvey;
+import dev.pileus.model.internal.members.MemberMaintenance;
 import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.internal.readback.ResultReport;
 import dev.pileus.model.internal.readiness.InstanceCommand;
@@ -13,7 +14,6 @@ import dev.pileus.model.internal.readiness.ReadinessCheck;
 import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.internal.state.RunProgress;
 import dev.pileus.model.internal.steps.RunResult;
-import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.FakeCeph;
 import dev.pileus.model.plan.Scene;
@@ -53,7 +53,7 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
     Optional<SshProblem> tunnel = Optional.empty();
 
     final List<String> names;
-    final List<MaintenancePlan> plans = new ArrayList<>();
+    final List<MemberMaintenance> plans = new ArrayList<>();
 
     /// Such as `REBOOT m2`, in order.
     final List<String> actions = new CopyOnWriteArrayList<>();
@@ -291,7 +291,7 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
     }
 
     @Override
-    public synchronized Future<RunResult> start(MaintenancePlan plan, boolean production) {
+    public synchronized Future<RunResult> start(MemberMaintenance plan, boolean production) {
         var member = plan.plan().member();
         boolean leaves = plan.plan() instanceof EvacuationPlan;
         act(leaves ? Step.EVACUATE : Step.RESTORE, member);

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -40,11 +41,13 @@ public final class ExpectedInstance implements Postcondition {
     /// @param forecast whether the server chooses target and action, so that others are only noted
     /// @param listed whether to read the list of all instances rather than this one
     /// @param announced whether the plan has announced the loss of a listen address
+    /// @param judged receives each comparison with the goal; empty for an instance that is gone
     record Terms(
             boolean forecast,
             boolean listed,
             Supplier<Duration> settling,
-            Predicate<String> announced) {}
+            Predicate<String> announced,
+            BiConsumer<InstanceKey, Optional<InstanceGoal.Judgement>> judged) {}
 
     ExpectedInstance(InstanceGoal goal, Terms terms, @Nullable Connectivity before) {
         this.goal = goal;
@@ -63,7 +66,8 @@ public final class ExpectedInstance implements Postcondition {
     ///
     /// @param announced whether the plan has announced the loss of a listen address
     public static Postcondition moved(InstanceGoal goal, Predicate<String> announced) {
-        return new ExpectedInstance(goal, new Terms(false, false, () -> SETTLING, announced), null);
+        return new ExpectedInstance(
+                goal, new Terms(false, false, () -> SETTLING, announced, (_, _) -> {}), null);
     }
 
     @Override
@@ -119,6 +123,7 @@ public final class ExpectedInstance implements Postcondition {
     public ResultFinding check(Reading now) {
         var found = read(now);
         if (found.isEmpty()) {
+            terms.judged().accept(goal.key(), Optional.empty());
             var gone = Phrase.of("plan.result.gone", title(), 1);
             return goal.power() == Power.ANY && before != null && before.instance().ephemeral()
                     ? ResultFinding.noted(gone)
@@ -166,6 +171,7 @@ public final class ExpectedInstance implements Postcondition {
         var at = instance.location();
         var elsewhere = Phrase.of("readback.elsewhere", title(), at, targets());
         var match = goal.compare(instance, true, at.equals(goal.from()));
+        terms.judged().accept(goal.key(), Optional.of(new InstanceGoal.Judgement(instance, match)));
         return switch (match) {
             case AS_PLANNED -> ResultFinding.holds();
             case LEFT_STOPPED ->

@@ -2,6 +2,8 @@ package dev.pileus.model.internal.expected;
 
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberStatus;
+import dev.pileus.model.internal.forecast.start.MaintenanceForecast;
+import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.readback.Reading;
 import dev.pileus.model.internal.readback.ResultFinding;
@@ -12,7 +14,8 @@ import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /// Expects that a member is evacuated or restored, and that no instance which the plan did not know
@@ -23,16 +26,20 @@ public record ExpectedMaintenance(Plan plan) implements Postcondition {
     /// Returns all expected results of an evacuation or restore.
     ///
     /// @param took returns how long the operation took, once it has ended
-    /// @param announced whether the plan has announced the loss of a listen address
+    /// @param judged receives each judgement of an instance, on any thread; empty if it is gone
     public static List<Postcondition> of(
-            Plan plan, Supplier<Duration> took, Predicate<String> announced) {
-        var goals = InstanceGoal.of(plan);
+            MaintenanceForecast<?> forecast,
+            Supplier<Duration> took,
+            BiConsumer<InstanceKey, Optional<InstanceGoal.Judgement>> judged) {
+        var plan = forecast.plan();
+        var goals = InstanceGoal.of(forecast);
         var terms =
                 new ExpectedInstance.Terms(
                         plan instanceof EvacuationPlan,
                         goals.size() > 1,
                         () -> settling(took.get(), goals.size()),
-                        announced);
+                        StartRisk.announcing(forecast.risks()),
+                        judged);
         var all = new ArrayList<Postcondition>();
         all.add(new ExpectedMaintenance(plan));
         if (plan instanceof EvacuationPlan evacuation) {

@@ -1,6 +1,7 @@
 package dev.pileus.model.internal.expected;
 
 import dev.pileus.api.Instance;
+import dev.pileus.model.internal.forecast.start.MaintenanceForecast;
 import dev.pileus.model.plan.Destination;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.InstanceForecast;
@@ -8,7 +9,6 @@ import dev.pileus.model.plan.Plan;
 import dev.pileus.model.plan.RestorePlan;
 import dev.pileus.model.plan.RestorePlan.ReturnForecast;
 import dev.pileus.model.plan.UserImpact;
-import dev.pileus.model.plan.internal.ReleasedForecasts;
 import dev.pileus.model.store.InstanceKey;
 import java.util.Collection;
 import java.util.Comparator;
@@ -52,10 +52,13 @@ public record InstanceGoal(
         STILL_RUNS
     }
 
+    /// How an instance was found.
+    public record Judgement(Instance instance, Match match) {}
+
     /// Returns the instances that run on a plan's member without a goal, e.g. because they were
     /// created after the plan was made.
     public static List<InstanceKey> unplanned(Plan plan, Collection<Instance> instances) {
-        var known = of(plan).stream().map(InstanceGoal::key).collect(Collectors.toSet());
+        var known = predicted(plan).stream().map(InstanceGoal::key).collect(Collectors.toSet());
         return instances.stream()
                 .filter(one -> one.location().equals(plan.member()) && one.isUp())
                 .sorted(Comparator.comparing(Instance::name))
@@ -89,9 +92,10 @@ public record InstanceGoal(
     /// Returns the expected location and power state of each instance after an evacuation or
     /// restore, in the order in which the server handles them. Omits instances that the plan
     /// deletes.
-    public static List<InstanceGoal> of(Plan plan) {
+    public static List<InstanceGoal> of(MaintenanceForecast<?> forecast) {
+        var plan = forecast.plan();
         var atRisk =
-                ReleasedForecasts.decode(plan).failures().stream()
+                forecast.failures().stream()
                         .flatMap(risk -> risk.instances().stream())
                         .collect(Collectors.toSet());
         // A failed start is no success, even if it was predicted.
@@ -103,7 +107,8 @@ public record InstanceGoal(
                 .toList();
     }
 
-    private static List<InstanceGoal> predicted(Plan plan) {
+    /// Returns the goals as predicted, in which a start that is at risk may fail.
+    public static List<InstanceGoal> predicted(Plan plan) {
         var member = plan.member();
         return switch (plan) {
             case EvacuationPlan evacuation ->

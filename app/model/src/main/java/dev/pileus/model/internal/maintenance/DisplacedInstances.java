@@ -6,6 +6,7 @@ import dev.pileus.api.StatusCode;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.internal.steps.OperationWatch;
 import dev.pileus.model.store.InstanceKey;
 import java.time.Duration;
 import java.util.List;
@@ -39,7 +40,7 @@ public final class DisplacedInstances {
                 if (calls.get(key.project(), key.name()).value().statusCode() == StatusCode.STOPPED
                         && calls.change(key.project(), key.name(), start)
                                 instanceof Accepted.Running(var operation)) {
-                    var outcome = server.operations().await(operation, START);
+                    var outcome = new OperationWatch(server, operation).await(START);
                     LOG.info("Start of {} after a failed restore: {}", key.title(), outcome);
                 }
             } catch (ClientException failed) {

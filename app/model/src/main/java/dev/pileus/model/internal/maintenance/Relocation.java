@@ -3,64 +3,59 @@ package dev.pileus.model.internal.maintenance;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.client.ClientException;
-import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.internal.backup.pause.PauseMark.Work;
 import dev.pileus.model.internal.backup.pause.StopMarks;
 import dev.pileus.model.internal.power.InstanceStop;
 import dev.pileus.model.internal.readiness.ReadinessCheck;
 import dev.pileus.model.internal.state.ShutdownLimit;
 import dev.pileus.model.internal.steps.OperationWatch;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 
-/// The requests that move one instance to another member. They throw as a [Task] does.
+/// The requests that move one instance to another member. They throw as a task does.
 public record Relocation(InstanceKey instance, String target) {
-    /// Receives why an evacuation's own move has failed, which its released result has in English.
-    public static final ScopedValue<Consumer<Phrase>> FAILURE = ScopedValue.newInstance();
 
     private static final Duration TIMEOUT = Duration.ofHours(6);
 
     /// Stops, moves and starts the instance. It is started again if the move fails, but not while
     /// the move may still be running: a start can abort it.
-    public void moveWithRestart(ServerApi server) {
-        var found = read(server);
+    public void moveWithRestart(StepContext context) {
+        var found = read(context);
         if (found.ephemeral()) {
             // It has become so since the plan, and the stop would delete it.
             throw new FailedException(Phrase.of("members.move.ephemeral", instance.title()));
         }
         // A mark would blame this move for a stop that has happened since the plan.
         if (found.isUp()) {
-            StopMarks.set(server, found, Work.MOVE);
+            StopMarks.set(context, found, Work.MOVE);
         }
         try {
-            InstanceStop.shutDown(server, ShutdownLimit.beforeForce(found));
+            InstanceStop.shutDown(context, ShutdownLimit.beforeForce(found));
         } catch (ClientException | FailedException failure) {
-            StopMarks.end(server, instance);
+            StopMarks.end(context.server(), instance);
             // Passes no cause on, since the move is not in doubt: it was never requested.
             throw OperationWatch.mayHaveTakenEffect(failure)
                     ? new FailedException(advice("members.move.mayBeStopped", failure))
                     : failure;
         }
         try {
-            move(server, false);
+            move(context, false);
         } catch (ClientException | FailedException failure) {
             throw OperationWatch.mayHaveTakenEffect(failure)
                     ? failed("members.move.keptStopped", failure)
-                    : startedAgain(server, failure);
+                    : startedAgain(context, failure);
         }
-        startOnTarget(server);
+        startOnTarget(context);
     }
 
-    public void startOnTarget(ServerApi server) {
+    public void startOnTarget(StepContext context) {
         try {
-            start(server);
+            start(context);
         } catch (ClientException | FailedException failure) {
             var key =
                     OperationWatch.mayHaveTakenEffect(failure)
@@ -72,12 +67,14 @@ public record Relocation(InstanceKey instance, String target) {
     }
 
     /// Waits until the moved instance runs and has passed its readiness command, if it has one.
-    public void awaitReady(ServerApi server) {
-        BooleanSupplier stopped = () -> Task.isStopped() || Thread.currentThread().isInterrupted();
+    public void awaitReady(StepContext context) {
+        BooleanSupplier stopped =
+                () -> context.isStopped() || Thread.currentThread().isInterrupted();
         var failure =
-                ReadinessCheck.of(read(server), ReadinessCheck.LIMIT)
-                        .flatMap(check -> check.await(server, instance, stopped).failure());
-        if (failure.isEmpty() && !read(server).isRunning()) {
+                ReadinessCheck.of(read(context), ReadinessCheck.LIMIT)
+                        .flatMap(check ->
+                                check.await(context.server(), instance, stopped).failure());
+        if (failure.isEmpty() && !read(context).isRunning()) {
             failure = Optional.of(Phrase.of("readback.leftStopped", instance.title()));
         }
         if (failure.isPresent()) {
@@ -86,16 +83,16 @@ public record Relocation(InstanceKey instance, String target) {
         }
     }
 
-    private Instance read(ServerApi server) {
-        return server.instances().get(instance.project(), instance.name()).value();
+    private Instance read(StepContext context) {
+        return context.server().instances().get(instance.project(), instance.name()).value();
     }
 
     /// Starts the instance even if the user has cancelled, since it would otherwise stay stopped.
-    private void start(ServerApi server) {
+    private void start(StepContext context) {
         try {
-            ScopedValue.where(Task.STOPPED, () -> false).run(() -> requestStart(server));
+            requestStart(context.uncancellable());
         } finally {
-            StopMarks.end(server, instance);
+            StopMarks.end(context.server(), instance);
         }
     }
 
@@ -111,9 +108,9 @@ public record Relocation(InstanceKey instance, String target) {
 
     /// Starts the instance on its source after a failed move and returns the exception to throw,
     /// which also reports a failed start.
-    private RuntimeException startedAgain(ServerApi server, RuntimeException failure) {
+    private RuntimeException startedAgain(StepContext context, RuntimeException failure) {
         try {
-            start(server);
+            start(context);
             return failure;
         } catch (ClientException | FailedException stopped) {
             var key =
@@ -126,14 +123,18 @@ public record Relocation(InstanceKey instance, String target) {
         }
     }
 
-    public void move(ServerApi server, boolean live) {
-        var accepted = server.instances().move(instance.project(), instance.name(), target, live);
-        OperationWaiter.finish(server, accepted, TIMEOUT);
+    public void move(StepContext context, boolean live) {
+        var accepted =
+                context.server()
+                        .instances()
+                        .move(instance.project(), instance.name(), target, live);
+        context.finish(accepted, TIMEOUT);
     }
 
-    private void requestStart(ServerApi server) {
+    private void requestStart(StepContext context) {
         var change = new InstanceStateChange("start", 0, false, false);
-        var accepted = server.instances().change(instance.project(), instance.name(), change);
-        OperationWaiter.finish(server, accepted, TIMEOUT);
+        var accepted =
+                context.server().instances().change(instance.project(), instance.name(), change);
+        context.finish(accepted, TIMEOUT);
     }
 }

@@ -12,7 +12,6 @@ import dev.pileus.model.internal.calls.Reads;
 import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.internal.state.ShutdownLimit;
 import dev.pileus.model.internal.steps.OperationWatch;
-import dev.pileus.model.internal.steps.ReleasedTasks;
 import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
@@ -28,14 +27,6 @@ public final class InstanceStop {
     private static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(1);
 
     private InstanceStop() {}
-
-    public static void shutDown(ServerApi server, ShutdownLimit limit) {
-        shutDown(ReleasedTasks.context(server), limit);
-    }
-
-    public static void force(ServerApi server, InstanceKey key) {
-        force(ReleasedTasks.context(server), key);
-    }
 
     /// Shuts an instance down and waits for that. Uses force only if the limit allows it and has
     /// run out, and reports that as a difference of the running plan.

@@ -7,8 +7,12 @@ import dev.pileus.model.internal.edits.SharedEdit;
 import dev.pileus.model.internal.members.AbsentMembers;
 import dev.pileus.model.internal.members.HostServicePlan;
 import dev.pileus.model.internal.planning.RefusedPlan;
+import dev.pileus.model.internal.members.MemberMaintenance;
+import dev.pileus.model.internal.members.RemovalPlan;
 import dev.pileus.model.internal.resource.EditableInstance;
 import dev.pileus.model.internal.resource.ResourceKinds;
+import dev.pileus.model.plan.StockCommands;
+import dev.pileus.model.plan.internal.Forecaster;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.ConfigChange;
 import dev.pileus.model.request.DefinitionChange;
@@ -19,7 +23,7 @@ import dev.pileus.model.store.ClusterImage;
 import java.util.Optional;
 
 /// Adds to a released request's draft what its released plan class cannot show.
-final class Drafts {
+public final class Drafts {
     private Drafts() {}
 
     static PlannedChange of(
@@ -27,7 +31,7 @@ final class Drafts {
             boolean isReviewed,
             ClusterImage image,
             PlanningContext context) {
-        var draft = request.draft(image, context);
+        var draft = isReviewed ? typed(request, image, context) : request.draft(image, context);
         var refusal = new KnownRefusals(image).of(request).findFirst();
         if (refusal.isPresent() && draft.obstacles().isEmpty()) {
             return new RefusedPlan(draft, refusal.get(), false);
@@ -45,6 +49,23 @@ final class Drafts {
             case ConfigChange change when isReviewed && draft.obstacles().isEmpty() ->
                     shared(change, image).map(PlannedChange.class::cast).orElse(draft);
             default -> draft;
+        };
+    }
+
+    /// Returns the plan from which a released draft is derived, or else that draft.
+    public static PlannedChange typed(
+            ChangeRequest request, ClusterImage image, PlanningContext context) {
+        var commands = new StockCommands(image.server().product(), context.remote());
+        return switch (request) {
+            case MemberRequest.Evacuate(var member, var mode) ->
+                    MemberMaintenance.evacuation(image, member, mode, commands);
+            case MemberRequest.Restore(var member, var mode, var domain) -> {
+                var forecast = Forecaster.INSTANCE.restore(image, member, mode, context.remote());
+                yield new MemberMaintenance(forecast, commands, domain, false);
+            }
+            case MemberRequest.Remove(var member) ->
+                    RemovalPlan.of(image, member, context.volumes(), commands, context.ceph());
+            default -> request.draft(image, context);
         };
     }
 

@@ -18,6 +18,7 @@ import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
+import dev.pileus.model.plan.internal.ReleasedForecasts;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Language;
@@ -92,7 +93,10 @@ class ExpectedResultsTest {
         answer("/1.0/instances", json(before.instances()));
         var expected =
                 readBack.withBaselines(
-                        ExpectedMaintenance.of(plan, () -> Duration.ofSeconds(4), _ -> false));
+                        ExpectedMaintenance.of(
+                                ReleasedForecasts.decode(plan),
+                                () -> Duration.ofSeconds(4),
+                                (_, _) -> {}));
         var after = three().status("Evacuated", "m1").running("m2", names);
         answer("/1.0/instances", json(after.image().instances()));
         members(after);
@@ -322,7 +326,10 @@ class ExpectedResultsTest {
     @Test
     void anotherTargetIsOnlyNotedForAnEvacuation() {
         var plan = EvacuationPlan.of(three().add(BARE).image(), "m1", EvacuationMode.AUTOMATIC);
-        var evacuated = ExpectedMaintenance.of(plan, () -> Duration.ZERO, _ -> false).getLast();
+        var evacuated =
+                ExpectedMaintenance.of(
+                                ReleasedForecasts.decode(plan), () -> Duration.ZERO, (_, _) -> {})
+                        .getLast();
 
         is(BARE);
         assertThat(after(evacuated, () -> is(BARE.on("m3"))))

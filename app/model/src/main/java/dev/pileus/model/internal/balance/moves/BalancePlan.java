@@ -100,7 +100,7 @@ record BalancePlan(List<CheckedMove> moves, List<Remark> obstacles, List<Remark>
         @Override
         public void run(StepContext context) {
             var server = context.server();
-            awaited.forEach(one -> new Relocation(one.instance(), one.to()).awaitReady(server));
+            awaited.forEach(one -> new Relocation(one.instance(), one.to()).awaitReady(context));
             if (!context.readBack().confirm().isAsPlanned()) {
                 throw new FailedException(Phrase.of("balance.obstacle.earlier"));
             }

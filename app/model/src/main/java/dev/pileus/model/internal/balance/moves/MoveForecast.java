@@ -2,11 +2,13 @@ package dev.pileus.model.internal.balance.moves;
 
 import dev.pileus.api.Instance;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.internal.apart.ApartBreaks;
 import dev.pileus.model.internal.balance.moves.BalanceRequest.Move;
 import dev.pileus.model.internal.forecast.start.ArrivalMode;
 import dev.pileus.model.internal.forecast.start.Hazard;
-import dev.pileus.model.internal.forecast.start.ReplicaStops;
 import dev.pileus.model.internal.forecast.start.StartForecast;
+import dev.pileus.model.internal.forecast.start.StartRisk;
+import dev.pileus.model.internal.maintenance.MoveRisks;
 import dev.pileus.model.internal.state.ApartRules;
 import dev.pileus.model.internal.state.MeasuredUsage;
 import dev.pileus.model.internal.state.MeasuredUsage.Sample;
@@ -20,13 +22,13 @@ import dev.pileus.model.scriptlet.ScriptletSetup;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
-import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -107,13 +109,27 @@ public final class MoveForecast {
         var plan = InstanceMove.of(before, List.of(move.instance()), move.to(), commands);
         var obstacles = new ArrayList<>(plan.obstacles());
         var cautions = new ArrayList<Remark>();
-        plan.cautions().forEach(one -> (isUnavoidable(one) ? cautions : obstacles).add(one));
+        var risks =
+                plan.steps().stream()
+                        .flatMap(step -> ((MoveRisks.Source) step.task()).warned().risks().stream())
+                        .toList();
+        // The rules have been compared already.
+        var accepted =
+                new ArrayList<>(ApartBreaks.ofMoves(before, Map.of(move.instance(), move.to())));
+        risks.stream()
+                .filter(MoveForecast::isUnavoidable)
+                .forEach(risk -> accepted.add(risk.remark()));
+        plan.cautions()
+                .forEach(caution ->
+                        (accepted.contains(caution) ? cautions : obstacles).add(caution));
         if (obstacles.isEmpty() && fillsPool(earlier, move)) {
             return refused("balance.obstacle.pool", move);
         }
         boolean interrupts =
-                cautions.stream()
-                        .anyMatch(one -> says(one, "replicas.") && !ReplicaStops.isUnasked(one));
+                risks.stream()
+                        .map(StartRisk::hazard)
+                        .anyMatch(
+                                Set.of(Hazard.REPLICAS_OUTAGE, Hazard.REPLICAS_UNPROVEN)::contains);
         return new Result(plan.steps(), obstacles, cautions, instance.isUp(), interrupts);
     }
 
@@ -134,16 +150,10 @@ public final class MoveForecast {
     }
 
     /// Returns whether no other target would do better: any move parts the neighbours on a member's
-    /// own bridge or restarts a replica, and the rules have been compared already.
-    private static boolean isUnavoidable(Remark caution) {
-        return Stream.of(Hazard.NEIGHBOURS.textKey(), "apart.", "replicas.")
-                .anyMatch(prefix -> says(caution, prefix));
-    }
-
-    private static boolean says(Remark caution, String keyPrefix) {
-        return Stream.of(caution.headline(), caution.detail())
-                .anyMatch(text ->
-                        text instanceof Phrase.Keyed(var key, _) && key.startsWith(keyPrefix));
+    /// own bridge or restarts a replica.
+    private static boolean isUnavoidable(StartRisk risk) {
+        return risk.hazard() == Hazard.NEIGHBOURS
+                || risk.cause().stage() == StartRisk.Stage.REPLICAS;
     }
 
     /// Returns whether the disks of all moves to a target may exceed its pool. Counts no space as

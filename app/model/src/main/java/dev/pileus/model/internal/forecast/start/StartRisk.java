@@ -5,6 +5,7 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.List;
+import java.util.function.Predicate;
 
 /// A reason why instances will not, or may not, run or serve on their targets.
 ///
@@ -109,6 +110,11 @@ public record StartRisk(Cause cause, List<InstanceKey> instances, List<String> t
     /// Returns whether the risk is an obstacle: a certain failure whose cause Health reports.
     public boolean isRefusal() {
         return isCertain() && Hazard.FINDINGS.contains(hazard());
+    }
+
+    /// Returns a test for whether one of the risks names a listen address.
+    public static Predicate<String> announcing(List<StartRisk> risks) {
+        return address -> risks.stream().anyMatch(risk -> risk.cause.arguments.contains(address));
     }
 
     public Hazard hazard() {

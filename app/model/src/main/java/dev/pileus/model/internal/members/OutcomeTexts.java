@@ -1,10 +1,11 @@
-package dev.pileus.model.members;
+package dev.pileus.model.internal.members;
 
 import dev.pileus.client.Failure;
 import dev.pileus.model.actions.PlanResult;
 import dev.pileus.model.actions.PlanResult.Ending;
 import dev.pileus.model.actions.PlanResult.InstanceResult;
 import dev.pileus.model.internal.text.LoginTexts;
+import dev.pileus.model.members.InstanceTexts;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.InstanceForecast;
 import dev.pileus.model.plan.Plan;

@@ -1,9 +1,10 @@
-package dev.pileus.model.members;
+package dev.pileus.model.internal.members;
 
 import dev.pileus.model.internal.forecast.start.StartRisk;
+import dev.pileus.model.members.CautionTexts;
+import dev.pileus.model.members.InstanceTexts;
 import dev.pileus.model.plan.RemovalForecast;
 import dev.pileus.model.plan.VolumeMove;
-import dev.pileus.model.plan.internal.ReleasedForecasts;
 import dev.pileus.model.plan.internal.RemovalAssessment;
 import dev.pileus.model.plan.internal.RemovalObstacle;
 import dev.pileus.model.store.InstanceKey;
@@ -17,15 +18,15 @@ import java.util.stream.Collectors;
 
 /// Builds the obstacles that block a member's removal, and the warnings about what the removal
 /// loses.
-final class RemovalRemarks {
-    private final MemberRemoval plan;
+public final class RemovalRemarks {
+    private final RemovalPlan plan;
     private final RemovalAssessment assessment;
     private final RemovalForecast removal;
     private final List<VolumeMove> volumes;
 
-    RemovalRemarks(MemberRemoval plan) {
+    RemovalRemarks(RemovalPlan plan) {
         this.plan = plan;
-        assessment = ReleasedForecasts.decode(plan.removal());
+        assessment = plan.assessment();
         removal = assessment.removal();
         volumes = plan.volumes();
     }
@@ -78,7 +79,7 @@ final class RemovalRemarks {
     }
 
     /// Returns the obstacle that names the instances left on a member.
-    static Remark staying(String member, List<InstanceKey> instances) {
+    public static Remark staying(String member, List<InstanceKey> instances) {
         return new Remark(
                 Tone.DANGER,
                 Phrase.of(

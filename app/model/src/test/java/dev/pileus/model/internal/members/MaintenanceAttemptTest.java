@@ -1,14 +1,15 @@
-package dev.pileus.model.members;
+package dev.pileus.model.internal.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.actions.Script;
 import dev.pileus.model.internal.state.ApartRules;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.plan.EvacuationMode;
-import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
+import dev.pileus.model.plan.internal.Forecaster;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import java.time.Clock;
@@ -28,7 +29,9 @@ class MaintenanceAttemptTest {
 
             var attempt =
                     MaintenanceAttempt.run(
-                            client, EvacuationPlan.of(image, "m1", EvacuationMode.AUTOMATIC));
+                            StepContext.detached(client),
+                            Forecaster.INSTANCE.evacuation(
+                                    image, "m1", EvacuationMode.AUTOMATIC, ""));
 
             var japanese = new Messages(Language.JAPANESE, Clock.systemUTC());
             assertThat(japanese.text(attempt.headline().detail())).startsWith("移動後の db1 の準備");

@@ -1,20 +1,28 @@
-package dev.pileus.model.members;
+package dev.pileus.model.internal.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.actions.PlanResult;
 import dev.pileus.model.actions.PlanResult.InstanceResult;
 import dev.pileus.model.actions.PlanResult.InstanceResult.Verdict;
+import dev.pileus.model.change.PlanSheet;
+import dev.pileus.model.internal.expected.InstanceGoal;
 import dev.pileus.model.plan.EvacuationMode;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
+import dev.pileus.model.plan.StockCommands;
+import dev.pileus.model.plan.internal.Forecaster;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class OutcomeTextsTest {
@@ -44,6 +52,52 @@ class OutcomeTextsTest {
         assertThat(ENGLISH.text(attempt.sentences()))
                 .contains("no volume", "web is no longer listed.", "lxd-move-of")
                 .doesNotContain("no longer exists");
+    }
+
+    @Test
+    void saysAfterAnEvacuationThatCephWasNotAsked() {
+        var plan = evacuation(Scene.of(Software.INCUS_NEWEST, "m1", "m2"), true);
+
+        var remarks = plan.outcome(completed(plan), true).remarks();
+
+        assertThat(remarks).extracting(Remark::tone).containsExactly(Tone.CAUTION);
+        assertThat(ENGLISH.text(remarks.getFirst().sentences()))
+                .startsWith("m1 is evacuated. Ceph was not asked");
+    }
+
+    @Test
+    void showsAnInstanceAsTheReadBackHasJudgedIt() {
+        var plan =
+                evacuation(Scene.of(Software.INCUS_NEWEST, "m1", "m2").running("m1", "db"), false);
+        var died =
+                Scene.of(Software.INCUS_NEWEST, "m1", "m2")
+                        .stopped("m2", "db")
+                        .image()
+                        .instances()
+                        .getFirst();
+        var judgement = new InstanceGoal.Judgement(died, InstanceGoal.Match.LEFT_STOPPED);
+
+        var outcome =
+                plan.outcome(
+                        completed(plan).with(Map.of(InstanceKey.of(died), Optional.of(judgement))),
+                        false);
+
+        assertThat(outcome.states().values())
+                .extracting(PlanSheet.State::tone)
+                .containsExactly(Tone.DANGER);
+        assertThat(outcome.followUp()).isPresent();
+    }
+
+    private static MemberMaintenance evacuation(Scene scene, boolean ceph) {
+        var image = scene.image();
+        var forecast = Forecaster.INSTANCE.evacuation(image, "m1", EvacuationMode.AUTOMATIC, "");
+        return new MemberMaintenance(
+                forecast, new StockCommands(image.server().product(), ""), "", ceph);
+    }
+
+    private static MaintenanceAttempt completed(MemberMaintenance plan) {
+        var result = new PlanResult(plan.plan(), new PlanResult.Ending.Done(), List.of());
+        return new MaintenanceAttempt(result, OutcomeTexts.headline(result));
     }
 
     private static InstanceResult stopped(String name, Verdict verdict, String member) {

@@ -1,17 +1,13 @@
-package dev.pileus.model.actions;
+package dev.pileus.model.internal.maintenance;
 
 import dev.pileus.api.Instance;
 import dev.pileus.client.ClientException;
-import dev.pileus.client.ServerApi;
 import dev.pileus.model.actions.PlanResult.Ending;
-import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.internal.forecast.start.ReplicaMove;
-import dev.pileus.model.internal.maintenance.Relocation;
 import dev.pileus.model.internal.steps.OperationWatch;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.plan.EvacuationPlan;
-import dev.pileus.model.plan.internal.ReleasedForecasts;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
@@ -19,30 +15,34 @@ import dev.pileus.model.text.Phrase;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Optional;
 
 /// Makes an evacuation's own moves, one at a time. Each instance gets the server's origin key, as
 /// in the server's evacuation, so that any client's restore brings it back.
-record ReplicaMoves(ServerApi server, EvacuationPlan plan) {
+record ReplicaMoves(StepContext context, EvacuationPlan plan) {
     /// Formats a failure in place of the server's words, which are English too.
     private static final Messages ENGLISH = new Messages(Language.ENGLISH, Clock.systemUTC());
 
+    /// How the moves have ended early, with the reason if it is known.
+    record Halt(Ending ending, Optional<Phrase> words) {}
+
     /// Returns the first failure or the user's cancellation, after which nothing more is stopped.
-    Optional<Ending> run() {
-        for (var move : ReleasedForecasts.decode(plan).moves()) {
+    Optional<Halt> run(List<ReplicaMove> moves) {
+        for (var move : moves) {
             var request = "POST /1.0/instances/" + move.instance().name();
             try {
                 run(move);
-                if (Task.isStopped()) {
+                if (context.isStopped()) {
                     throw new FailedException(Phrase.of("plan.stopped"));
                 }
             } catch (ClientException | FailedException failed) {
                 if (Thread.currentThread().isInterrupted()) {
-                    return Optional.of(new Ending.Unseen(request));
+                    return Optional.of(new Halt(new Ending.Unseen(request), Optional.empty()));
                 }
                 var words = FailedException.wordsOf(failed);
-                Relocation.FAILURE.orElse(_ -> {}).accept(words);
-                return Optional.of(new Ending.Failed(request, ENGLISH.text(words)));
+                var ending = new Ending.Failed(request, ENGLISH.text(words));
+                return Optional.of(new Halt(ending, Optional.of(words)));
             }
         }
         return Optional.empty();
@@ -50,7 +50,7 @@ record ReplicaMoves(ServerApi server, EvacuationPlan plan) {
 
     private void run(ReplicaMove move) {
         var key = move.instance();
-        var read = server.instances().get(key.project(), key.name());
+        var read = context.server().instances().get(key.project(), key.name());
         var instance = read.value();
         var relocation = new Relocation(key, move.target());
         if (instance.location().equals(plan.member())) {
@@ -68,16 +68,16 @@ record ReplicaMoves(ServerApi server, EvacuationPlan plan) {
             }
         }
         if (move.awaited()) {
-            relocation.awaitReady(server);
+            relocation.awaitReady(context);
         }
     }
 
     private void carry(Relocation relocation, boolean runs) {
         var action = plan.forecast(relocation.instance()).orElseThrow().action();
         if (runs && !action.word().equals("live-migrate")) {
-            relocation.moveWithRestart(server);
+            relocation.moveWithRestart(context);
         } else {
-            relocation.move(server, runs);
+            relocation.move(context, runs);
         }
     }
 
@@ -85,7 +85,7 @@ record ReplicaMoves(ServerApi server, EvacuationPlan plan) {
     /// evacuation of another member would not record its own origin.
     private void unmarkIfHere(InstanceKey key, RuntimeException failure) {
         try {
-            var read = server.instances().get(key.project(), key.name());
+            var read = context.server().instances().get(key.project(), key.name());
             if (read.value().location().equals(plan.member())) {
                 mark(read.value(), read.etag(), false);
             }
@@ -98,7 +98,10 @@ record ReplicaMoves(ServerApi server, EvacuationPlan plan) {
         var config = new HashMap<>(instance.config());
         config.compute(Instance.EVACUATE_ORIGIN, (_, _) -> leaves ? plan.member() : null);
         var update = instance.writable().withConfig(config);
-        var accepted = server.instances().update(instance.project(), instance.name(), update, etag);
-        OperationWaiter.finish(server, accepted, Duration.ofMinutes(5));
+        var accepted =
+                context.server()
+                        .instances()
+                        .update(instance.project(), instance.name(), update, etag);
+        context.finish(accepted, Duration.ofMinutes(5));
     }
 }

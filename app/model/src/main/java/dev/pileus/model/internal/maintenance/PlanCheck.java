@@ -1,12 +1,15 @@
-package dev.pileus.model.actions;
+package dev.pileus.model.internal.maintenance;
 
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
+import dev.pileus.model.actions.PlanResult;
 import dev.pileus.model.actions.PlanResult.Ending;
 import dev.pileus.model.actions.PlanResult.InstanceResult;
 import dev.pileus.model.actions.PlanResult.InstanceResult.Verdict;
 import dev.pileus.model.internal.expected.InstanceGoal;
+import dev.pileus.model.internal.expected.InstanceGoal.Judgement;
+import dev.pileus.model.internal.forecast.start.MaintenanceForecast;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.Plan;
 import dev.pileus.model.plan.RestorePlan;
@@ -18,15 +21,20 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Builds the [PlanResult] of an evacuation or restore: one reading of the goals that the runner
-/// goes on to read back.
-final class PlanCheck {
+/// Builds the [PlanResult] of an evacuation or restore that is not read back: one that has failed,
+/// or that a program runs without the runner.
+public final class PlanCheck {
+    private final MaintenanceForecast<?> forecast;
     private final Plan plan;
     private final Map<String, MemberStatus> members;
     private final Map<InstanceKey, Instance> instances;
 
-    PlanCheck(Plan plan, List<ClusterMember> members, List<Instance> instances) {
-        this.plan = plan;
+    PlanCheck(
+            MaintenanceForecast<?> forecast,
+            List<ClusterMember> members,
+            List<Instance> instances) {
+        this.forecast = forecast;
+        this.plan = forecast.plan();
         this.members =
                 members.stream()
                         .collect(
@@ -40,7 +48,7 @@ final class PlanCheck {
     }
 
     PlanResult result(Ending ending) {
-        var planned = InstanceGoal.of(plan).stream().map(this::result).toList();
+        var planned = InstanceGoal.of(forecast).stream().map(this::result).toList();
         var results = Stream.concat(planned.stream(), unplanned(ending)).toList();
         return new PlanResult(plan, seen(ending, results), results);
     }
@@ -73,18 +81,20 @@ final class PlanCheck {
     }
 
     private InstanceResult result(InstanceGoal goal) {
-        return Optional.ofNullable(instances.get(goal.key()))
-                .map(instance -> result(goal, instance))
-                .orElseGet(() -> new InstanceResult(goal.key(), Verdict.GONE, "", false));
+        var found = Optional.ofNullable(instances.get(goal.key()));
+        return released(goal.key(), found.map(instance -> judge(goal, instance)));
     }
 
-    private InstanceResult result(InstanceGoal goal, Instance instance) {
-        return new InstanceResult(
-                goal.key(), verdict(goal, instance), instance.location(), instance.isUp());
-    }
-
-    private Verdict verdict(InstanceGoal goal, Instance instance) {
+    private Judgement judge(InstanceGoal goal, Instance instance) {
         boolean evacuated = members.get(instance.location()) == MemberStatus.EVACUATED;
-        return Verdict.valueOf(goal.compare(instance, memberIsAsWanted(), evacuated).name());
+        return new Judgement(instance, goal.compare(instance, memberIsAsWanted(), evacuated));
+    }
+
+    /// Returns the released form of a judgement, which is empty for an instance that is gone.
+    public static InstanceResult released(InstanceKey key, Optional<Judgement> judgement) {
+        return judgement.orElse(null) instanceof Judgement(var instance, var match)
+                ? new InstanceResult(
+                        key, Verdict.valueOf(match.name()), instance.location(), instance.isUp())
+                : new InstanceResult(key, Verdict.GONE, "", false);
     }
 }

@@ -1,9 +1,12 @@
-package dev.pileus.model.members;
+package dev.pileus.model.internal.members;
 
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.internal.forecast.start.MaintenanceForecast;
 import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.internal.state.ShutdownLimit;
+import dev.pileus.model.members.CautionTexts;
+import dev.pileus.model.members.InstanceTexts;
+import dev.pileus.model.members.QuorumTexts;
 import dev.pileus.model.plan.Caution;
 import dev.pileus.model.plan.Destination;
 import dev.pileus.model.plan.Destination.Obstacle;
@@ -27,7 +30,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Builds the localized plan sheet of an evacuation or restore.
-final class MaintenanceTexts {
+public final class MaintenanceTexts {
     /// In larger clusters, only the members whose instance count changes are listed.
     private static final int MEMBERS_NAMED = 6;
 
@@ -106,7 +109,7 @@ final class MaintenanceTexts {
     }
 
     /// Returns the statement that the user must confirm if the plan deletes instances.
-    static Optional<Phrase> acknowledgement(Plan plan) {
+    public static Optional<Phrase> acknowledgement(Plan plan) {
         return deleted(plan)
                 .map(lost ->
                         Phrase.of(
@@ -148,7 +151,7 @@ final class MaintenanceTexts {
                                         ? "delete"
                                         : one.action().word())),
                 messages.text(InstanceTexts.destination(member, destination)),
-                messages.text(InstanceTexts.meanwhile(one.meanwhile())),
+                messages.text(meanwhile(one.meanwhile())),
                 messages.text(InstanceTexts.why(one)),
                 tone(one));
     }
@@ -159,7 +162,7 @@ final class MaintenanceTexts {
                 one.key().title(),
                 messages.text("plan.movesBack"),
                 one.from(),
-                messages.text(InstanceTexts.meanwhile(one.meanwhile())),
+                messages.text(meanwhile(one.meanwhile())),
                 messages.text("plan.why.origin"),
                 one.meanwhile() == UserImpact.STARTS_THERE ? Tone.OK : tone(one.meanwhile()));
     }
@@ -179,7 +182,7 @@ final class MaintenanceTexts {
                 messages.text("plan.startsAgain"),
                 member,
                 messages.text(
-                        failure.map(InstanceTexts::meanwhile)
+                        failure.map(MaintenanceTexts::meanwhile)
                                 .orElse(Phrase.of("plan.meanwhile.startsAgain"))),
                 messages.text("plan.why.wasRunning"),
                 failure.map(MaintenanceTexts::tone).orElse(Tone.OK));
@@ -273,5 +276,9 @@ final class MaintenanceTexts {
 
     private static String commands(Plan plan) {
         return plan.steps().stream().map(PlanStep::command).collect(Collectors.joining("\n"));
+    }
+
+    private static Phrase meanwhile(UserImpact impact) {
+        return Phrase.of("plan.meanwhile." + InstanceTexts.word(impact));
     }
 }

@@ -1,4 +1,4 @@
-package dev.pileus.model.actions;
+package dev.pileus.model.internal.maintenance;
 
 import static dev.pileus.model.plan.Guest.running;
 import static dev.pileus.model.plan.Guest.stopped;
@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.pileus.model.actions.PlanResult;
 import dev.pileus.model.actions.PlanResult.Ending;
 import dev.pileus.model.actions.PlanResult.InstanceResult;
 import dev.pileus.model.actions.PlanResult.InstanceResult.Verdict;
@@ -17,6 +18,7 @@ import dev.pileus.model.plan.RestoreMode;
 import dev.pileus.model.plan.RestorePlan;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
+import dev.pileus.model.plan.internal.ReleasedForecasts;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import java.util.stream.Stream;
@@ -149,6 +151,7 @@ class PlanCheckTest {
     private static PlanResult result(Plan plan, Ending ending, Scene after) {
         ClusterImage now = after.image();
         var members = now.members().stream().map(MemberImage::member).toList();
-        return new PlanCheck(plan, members, now.instances()).result(ending);
+        return new PlanCheck(ReleasedForecasts.decode(plan), members, now.instances())
+                .result(ending);
     }
 }

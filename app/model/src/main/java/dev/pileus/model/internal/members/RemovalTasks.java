@@ -1,11 +1,11 @@
-package dev.pileus.model.members;
+package dev.pileus.model.internal.members;
 
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.expected.ExpectedInstance;
 import dev.pileus.model.internal.expected.ExpectedMaintenance;
-import dev.pileus.model.internal.members.ExpectedRemoval;
+import dev.pileus.model.internal.forecast.start.MaintenanceForecast;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.readback.ResultReport.Verdict;
@@ -16,12 +16,12 @@ import dev.pileus.model.internal.steps.VolumeSteps;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.plan.VolumeMove;
-import dev.pileus.model.plan.internal.ReleasedForecasts;
+import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.List;
 
-/// The steps of a [MemberRemoval] that do not concern Ceph.
+/// The steps of a [RemovalPlan] that do not concern Ceph.
 final class RemovalTasks {
     private RemovalTasks() {}
 
@@ -34,32 +34,36 @@ final class RemovalTasks {
         }
     }
 
-    record Evacuate(EvacuationPlan plan) implements ContextTask {
+    record Evacuate(MaintenanceForecast<EvacuationPlan> forecast) implements ContextTask {
         @Override
         public void run(StepContext context) {
             var readBack = context.readBack();
-            var announced =
-                    MaintenancePlan.announcedIn(
-                            MaintenanceTexts.cautions(ReleasedForecasts.decode(plan)));
+            var plan = forecast.plan();
             // The member's status and the votes change again with the removal.
             var expected =
                     readBack.withBaselines(
-                            ExpectedMaintenance.of(plan, () -> Duration.ZERO, announced).stream()
+                            ExpectedMaintenance.of(forecast, () -> Duration.ZERO, (_, _) -> {})
+                                    .stream()
                                     .filter(ExpectedInstance.class::isInstance)
                                     .toList());
-            var attempt = MaintenanceAttempt.run(context.server(), plan);
-            var result = attempt.result();
-            boolean safe =
-                    result.isDone()
-                            && result.isChecked()
-                            && result.handled() == result.instances().size();
-            if (!safe) {
+            var attempt = MaintenanceAttempt.run(context, forecast);
+            if (!attempt.result().isDone()) {
                 throw new FailedException(attempt.sentences());
             }
             readBack.expect(expected);
             // The instances can still return to the member, which its removal would prevent.
             if (!readBack.confirm().isAsPlanned()) {
                 throw new FailedException(Phrase.of("members.remove.unconfirmed", plan.member()));
+            }
+            // The read-back only notes a stopped instance that has stayed, and knows no new one.
+            var staying =
+                    context.server().instances().list().stream()
+                            .filter(instance -> instance.location().equals(plan.member()))
+                            .map(InstanceKey::of)
+                            .toList();
+            if (!staying.isEmpty()) {
+                throw new FailedException(
+                        RemovalRemarks.staying(plan.member(), staying).sentences());
             }
         }
     }

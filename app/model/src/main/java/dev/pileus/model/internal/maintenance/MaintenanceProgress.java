@@ -1,0 +1,104 @@
+package dev.pileus.model.internal.maintenance;
+
+import dev.pileus.api.Instance;
+import dev.pileus.api.Operation;
+import dev.pileus.model.actions.PlanProgress;
+import dev.pileus.model.actions.PlanProgress.Stage;
+import dev.pileus.model.internal.expected.InstanceGoal;
+import dev.pileus.model.internal.forecast.start.MaintenanceForecast;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// Derives the [PlanProgress] of a running evacuation or restore.
+public final class MaintenanceProgress {
+    /// The metadata key of the operation's progress text. Restores use the same key.
+    private static final String TEXT = "evacuation_progress";
+
+    /// Matches e.g. `Migrating "i3" in project "default" to "m1"`; newer servers append the
+    /// transfer progress.
+    private static final Pattern FORM =
+            Pattern.compile("(Stopping|Migrating|Starting) \"([^\"]+)\" in project \"([^\"]+)\".*");
+
+    private MaintenanceProgress() {}
+
+    /// Implements [PlanProgress#of].
+    public static PlanProgress of(MaintenanceForecast<?> forecast, ClusterImage image) {
+        var present = present(forecast.plan().member(), image);
+        var goals = InstanceGoal.of(forecast);
+        boolean known = present.filter(now -> goals.stream().anyMatch(now::isAbout)).isPresent();
+        Map<InstanceKey, Instance> instances =
+                image.instances().stream()
+                        .collect(
+                                Collectors.toMap(
+                                        InstanceKey::of, Function.identity(), (one, _) -> one));
+        var stages = new LinkedHashMap<InstanceKey, Stage>();
+        boolean before = known;
+        for (var goal : goals) {
+            var now = present.filter(it -> it.isAbout(goal));
+            before &= now.isEmpty();
+            boolean met =
+                    goal.changesSomething()
+                            && Optional.ofNullable(instances.get(goal.key()))
+                                    .filter(goal::isMetBy)
+                                    .isPresent();
+            var begun =
+                    Optional.ofNullable(instances.get(goal.key()))
+                            .map(one -> begun(goal, one))
+                            .orElse(Stage.MOVING);
+            var otherwise = met ? Stage.DONE : before ? begun : Stage.WAITING;
+            stages.put(goal.key(), now.map(Present::stage).orElse(otherwise));
+        }
+        return new PlanProgress(stages);
+    }
+
+    /// Returns the stage of an instance that the server has begun to process.
+    private static Stage begun(InstanceGoal goal, Instance instance) {
+        if (!goal.isRightPlace(goal.from()) && instance.location().equals(goal.from())) {
+            return Stage.MOVING;
+        }
+        return switch (goal.power()) {
+            case UP -> instance.isUp() ? Stage.DONE : Stage.STARTING;
+            case DOWN -> instance.isUp() ? Stage.STOPPING : Stage.DONE;
+            case ANY -> Stage.DONE;
+        };
+    }
+
+    private record Present(InstanceKey instance, Stage stage) {
+        boolean isAbout(InstanceGoal goal) {
+            return goal.key().equals(instance);
+        }
+    }
+
+    private static Optional<Present> present(String member, ClusterImage image) {
+        return image.operations().stream()
+                .filter(operation -> operation.location().equals(member))
+                .filter(operation -> !operation.isFinished())
+                .map(MaintenanceProgress::present)
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+
+    private static Optional<Present> present(Operation operation) {
+        var matcher = FORM.matcher(operation.text(TEXT));
+        return matcher.matches()
+                ? Optional.of(
+                        new Present(
+                                new InstanceKey(matcher.group(3), matcher.group(2)),
+                                stage(matcher.group(1))))
+                : Optional.empty();
+    }
+
+    private static Stage stage(String verb) {
+        return switch (verb) {
+            case "Stopping" -> Stage.STOPPING;
+            case "Starting" -> Stage.STARTING;
+            default -> Stage.MOVING;
+        };
+    }
+}
