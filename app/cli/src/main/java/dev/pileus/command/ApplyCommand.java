@@ -17,6 +17,7 @@ import dev.pileus.model.planfile.PlanFileException;
 import dev.pileus.model.planfile.PlanFormat;
 import dev.pileus.model.planfile.ReopenedPlan;
 import dev.pileus.model.planfile.SavedPlan;
+import dev.pileus.model.planfile.internal.PlanFiles;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -143,8 +144,8 @@ final class ApplyCommand extends ConsoleCommand {
         var sources = cluster.sources(invocation);
         var local = Contexts.local(sources, image);
         var known = dryRun ? ReplicaReadiness.unasked(request, local) : local;
-        var context = Contexts.of(Planner.read(request, sources, known));
-        var plan = application.plan(image, context, invocation.messages());
+        var facts = Planner.read(request, sources, known);
+        var plan = PlanFiles.INSTANCE.reopen(application, facts, invocation.messages());
         refuse(plan.objections(), OUTDATED);
         return plan;
     }

@@ -3,12 +3,11 @@ package dev.pileus.command;
 import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Planner;
-import dev.pileus.model.internal.wiring.Contexts;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.planfile.PlanFileException;
 import dev.pileus.model.planfile.PlanFormat;
 import dev.pileus.model.planfile.PlannedCluster;
-import dev.pileus.model.planfile.SavedPlan;
+import dev.pileus.model.planfile.internal.PlanFiles;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -56,12 +55,8 @@ final class PlanOutput {
         try {
             var identity = PlannedCluster.of(cluster.name(), cluster.connection(), image);
             var file =
-                    SavedPlan.of(
-                            Requests.plannable(request),
-                            image,
-                            Contexts.of(facts),
-                            identity,
-                            invocation.messages());
+                    PlanFiles.INSTANCE.save(
+                            Requests.plannable(request), facts, identity, invocation.messages());
             if (piped) {
                 invocation.out().print(PlanFormat.asciiText(file));
             } else {

@@ -23,9 +23,8 @@ abstract class PlanningCommand extends ConsoleCommand {
             var read = ClusterReading.fresh(cluster, invocation);
             var request = request(cluster, read);
             var image = ClusterReading.withServices(cluster, invocation, request, read);
-            var context = Contexts.read(request, cluster.sources(invocation), image);
-            return output.save(
-                    Requests.of(request), Contexts.facts(image, context), cluster, invocation);
+            var facts = Contexts.read(request, cluster.sources(invocation), image);
+            return output.save(Requests.of(request), facts, cluster, invocation);
         }
     }
 }

@@ -25,11 +25,14 @@ class PackageCyclesTest {
     /// cycle.
     private static final List<ForcedCycle> FORCED =
             List.of(
-                    new ForcedCycle("actions.MaintenanceRun", "carryOut", "internal.maintenance"), new ForcedCycle("change.PlanRunner", "run", "internal.steps"),
+                    new ForcedCycle("actions.MaintenanceRun", "carryOut", "internal.maintenance"),
+                    new ForcedCycle("change.PlanRunner", "run", "internal.steps"),
                     new ForcedCycle("health.HealthChecks", "assess", "health.internal"),
                     new ForcedCycle("history.EntryTexts", "sentence", "internal.history"),
-                    new ForcedCycle("members.MaintenancePlan", "sheet", "internal.members"), new ForcedCycle("plan.EvacuationPlan", "of", "internal.forecast.start"),
+                    new ForcedCycle("members.MaintenancePlan", "sheet", "internal.members"),
+                    new ForcedCycle("plan.EvacuationPlan", "of", "internal.forecast.start"),
                     new ForcedCycle("plan.SafeToReboot", "verdict", "plan.internal"),
+                    new ForcedCycle("planfile.SavedPlan", "of", "planfile.internal"),
                     new ForcedCycle("request.Plannable", "plan", "internal.wiring"),
                     new ForcedCycle("rolling.RollingRunner", "hosts", "rolling.internal"),
                     new ForcedCycle("store.ClusterImage", "new", "internal.state"));

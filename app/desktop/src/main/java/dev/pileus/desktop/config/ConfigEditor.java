@@ -11,6 +11,7 @@ import dev.pileus.model.config.YamlDocument;
 import dev.pileus.model.config.YamlDocument.MalformedException;
 import dev.pileus.model.internal.edits.SharedEdit;
 import dev.pileus.model.internal.forms.YamlTyping;
+import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.members.MemberEdit;
@@ -74,7 +75,7 @@ public final class ConfigEditor implements Content {
                 entity,
                 context.server(),
                 change -> {
-                    var plan = Requests.reviewed(change, image, context.planning());
+                    var plan = Requests.reviewed(change, PlanFacts.of(image, context.remote()));
                     if (plan instanceof SharedEdit) {
                         throw new InUseException(change);
                     }

@@ -11,6 +11,7 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.internal.steps.PlanRuns;
@@ -18,7 +19,6 @@ import dev.pileus.model.internal.steps.RunResult;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.planfile.PlanApplication;
 import dev.pileus.model.request.Plannable;
-import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -105,9 +105,9 @@ public final class PlanService {
     }
 
     /// Opens the plan dialog for a plan file.
-    public void propose(PlanApplication application, PlanningContext context) {
+    public void propose(PlanApplication application, PlanFacts facts) {
         var request = Requests.of(application.saved().request());
-        propose(request, List.of(planning.option(application, request, context)));
+        propose(request, List.of(planning.option(application, request, facts)));
     }
 
     /// Sets what the dialog's Save button does.

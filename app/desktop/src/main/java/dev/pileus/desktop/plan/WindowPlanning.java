@@ -6,13 +6,14 @@ import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.internal.wiring.Contexts;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.planfile.PlanApplication;
+import dev.pileus.model.planfile.internal.PlanFiles;
 import dev.pileus.model.request.InstanceRequest;
-import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -52,19 +53,17 @@ record WindowPlanning(
     }
 
     /// Returns the only option of a plan file.
-    PlanOption option(PlanApplication application, PlanRequest request, PlanningContext context) {
+    PlanOption option(PlanApplication application, PlanRequest request, PlanFacts facts) {
         return new PlanOption(
                 Phrase.verbatim(""),
                 () -> {
                     var image = imageFor(request);
                     var messages = shell.messages().get();
-                    return () -> application.plan(image, context, messages);
+                    return () -> PlanFiles.INSTANCE.reopen(application, facts.at(image), messages);
                 },
                 Optional.empty(),
                 _ -> Optional.empty(),
-                Optional.of(
-                        new PlanOption.Source(
-                                request, Contexts.facts(imageFor(request), context))));
+                Optional.of(new PlanOption.Source(request, facts.at(imageFor(request)))));
     }
 
     /// Computes a plan once; in the background if a placement scriptlet may have to run.

@@ -15,7 +15,7 @@ import dev.pileus.model.planfile.PlanFileException;
 import dev.pileus.model.planfile.PlanFormat;
 import dev.pileus.model.planfile.PlannedCluster;
 import dev.pileus.model.planfile.SavedPlan;
-import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.planfile.internal.PlanFiles;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -43,7 +43,7 @@ public final class PlanFileActions {
         Optional<Path> choose(Messages messages, String suggested);
     }
 
-    private record Opened(PlanApplication application, PlanningContext planning) {}
+    private record Opened(PlanApplication application, PlanFacts facts) {}
 
     public PlanFileActions(ClusterContext context, ConnectServices services) {
         this(context, services, PlanFileActions::askSystem);
@@ -81,10 +81,9 @@ public final class PlanFileActions {
         context.start(
                 "plan for a file",
                 () ->
-                        SavedPlan.of(
+                        PlanFiles.INSTANCE.save(
                                 Requests.plannable(request),
-                                image,
-                                Contexts.of(facts),
+                                facts.at(image),
                                 PlannedCluster.of(name, context.connection(), image),
                                 messages),
                 plan ->
@@ -120,7 +119,7 @@ public final class PlanFileActions {
                             new PlanApplication(plan, applied, false),
                             Contexts.read(plan.request(), sources, image));
                 },
-                opened -> context.plans().propose(opened.application(), opened.planning()),
+                opened -> context.plans().propose(opened.application(), opened.facts()),
                 failure -> context.shell().tell(Tone.DANGER, words(failure)));
     }
 

@@ -163,8 +163,6 @@ public record MemberRemoval(
     }
 
     private RemovalPlan decoded() {
-        var assessment = ReleasedForecasts.decode(removal);
-        return new RemovalPlan(
-                assessment, volumes, volumesKnown, images, imagesKnown, commands, ceph);
+        return new RemovalPlan(ReleasedForecasts.decode(removal), this);
     }
 }

@@ -7,7 +7,9 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.instances.PowerChange;
 import dev.pileus.model.internal.forecast.start.ReplicaStops;
 import dev.pileus.model.internal.planning.Identifying;
+import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.state.ShutdownLimit;
+import dev.pileus.model.internal.wiring.Contexts;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.members.InstanceTexts;
 import dev.pileus.model.members.QuorumTexts;
@@ -16,7 +18,6 @@ import dev.pileus.model.planfile.PlanFile.Consequence;
 import dev.pileus.model.request.ConfigChange;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.Plannable;
-import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
@@ -48,51 +49,47 @@ final class Consequences {
 
     private Consequences() {}
 
-    static List<Consequence> of(
-            Plannable request, ClusterImage image, PlanningContext context, Messages messages) {
+    static List<Consequence> of(Plannable request, PlanFacts facts, Messages messages) {
         return list(
-                Requests.reviewed(request, withoutUsage(image), context),
+                Requests.reviewed(request, facts.at(withoutUsage(facts.image()))),
                 request,
-                image,
-                context,
+                facts,
                 messages);
     }
 
     /// Returns whether a file holds the write of a configuration without its effect on instances,
     /// as earlier releases saved it.
-    static boolean areOfPlainWrite(SavedPlan file, ClusterImage image, PlanningContext context) {
+    static boolean areOfPlainWrite(SavedPlan file, PlanFacts facts) {
         if (!(file.request() instanceof ConfigChange change)) {
             return false;
         }
-        var plain = list(change.plan(image, context), change, image, context, SYMBOLS);
+        var plain = list(Requests.plan(change, facts), change, facts, SYMBOLS);
         return plain.size() == file.consequences().size()
                 && missing(plain, file.consequences()).isEmpty();
     }
 
     private static List<Consequence> list(
-            PlannedChange plan,
-            Plannable request,
-            ClusterImage image,
-            PlanningContext context,
-            Messages messages) {
-        var facts = plan.sheet(SYMBOLS);
+            PlannedChange plan, Plannable request, PlanFacts facts, Messages messages) {
+        var context = Contexts.plain(facts);
+        var symbols = plan.sheet(SYMBOLS);
         var texts = plan.sheet(messages);
         var all = new ArrayList<Consequence>();
-        for (int index = 0; index < facts.rows().size(); index++) {
+        for (int index = 0; index < symbols.rows().size(); index++) {
             all.add(
                     new Consequence(
-                            "step: " + row(facts.rows().get(index)), row(texts.rows().get(index))));
+                            "step: " + row(symbols.rows().get(index)),
+                            row(texts.rows().get(index))));
         }
-        facts.verdicts()
+        symbols.verdicts()
                 .forEach(verdict -> all.add(remark(QuorumTexts.withoutLeader(verdict), messages)));
-        warnings(plan, facts).map(one -> remark(one, messages)).distinct().forEach(all::add);
+        warnings(plan, symbols).map(one -> remark(one, messages)).distinct().forEach(all::add);
         plan.acknowledgement()
                 .ifPresent(statement ->
                         all.add(
                                 new Consequence(
                                         "confirm: " + SYMBOLS.text(statement),
                                         messages.text(statement))));
-        image.instancesOf(request.subject()).stream()
+        facts.image().instancesOf(request.subject()).stream()
                 .forEach(one -> all.addAll(identity(request, one, messages)));
         request.subject().all().stream()
                 .filter(Entity.Volume.class::isInstance)

@@ -5,7 +5,9 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.internal.backup.pause.StopMarks;
+import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.steps.PlanRuns;
+import dev.pileus.model.internal.wiring.Contexts;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.planfile.PlanFile.Consequence;
 import dev.pileus.model.request.PlanningContext;
@@ -65,11 +67,16 @@ public final class PlanApplication {
     ///
     /// @param messages the language of the differences
     public ReopenedPlan plan(ClusterImage image, PlanningContext context, Messages messages) {
+        return plan(Contexts.facts(image, context), messages);
+    }
+
+    ReopenedPlan plan(PlanFacts facts, Messages messages) {
+        var image = facts.image();
         var plan =
-                Consequences.areOfPlainWrite(file, image, context)
-                        ? file.request().plan(image, context)
-                        : Requests.reviewed(file.request(), image, context);
-        List<Remark> objections = begun ? List.of() : objections(image, context, messages);
+                Consequences.areOfPlainWrite(file, facts)
+                        ? Requests.plan(file.request(), facts)
+                        : Requests.reviewed(file.request(), facts);
+        List<Remark> objections = begun ? List.of() : objections(facts, messages);
         return new ReopenedPlan(
                 plan,
                 objections.stream().map(objection -> withLeftStopped(objection, image)).toList(),
@@ -86,20 +93,19 @@ public final class PlanApplication {
         return new Remark(objection.tone(), objection.headline(), new Phrase.Joined("\n", lines));
     }
 
-    private List<Remark> objections(
-            ClusterImage image, PlanningContext context, Messages messages) {
+    private List<Remark> objections(PlanFacts facts, Messages messages) {
         try {
-            file.cluster().verify(image);
+            file.cluster().verify(facts.image());
         } catch (PlanFileException other) {
             return List.of(new Remark(Tone.DANGER, other.words()));
         }
         if (earlier.isPresent()) {
             return List.of(earlier.get());
         }
-        if (Consequences.areOfPlainWrite(file, image, context)) {
+        if (Consequences.areOfPlainWrite(file, facts)) {
             return List.of();
         }
-        var now = Consequences.of(file.request(), image, context, messages);
+        var now = Consequences.of(file.request(), facts, messages);
         var lines = new ArrayList<Phrase>();
         lines("planfile.differs.saved", Consequences.missing(file.consequences(), now))
                 .forEach(lines::add);

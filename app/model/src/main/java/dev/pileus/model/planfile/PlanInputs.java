@@ -32,6 +32,6 @@ public record PlanInputs(
         var sources =
                 new Sources(
                         connection, remote, book, connector, Clock.system(ZoneId.systemDefault()));
-        return Contexts.read(request, sources, image);
+        return Contexts.of(Contexts.read(request, sources, image));
     }
 }

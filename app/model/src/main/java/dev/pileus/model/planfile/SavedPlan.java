@@ -1,13 +1,13 @@
 package dev.pileus.model.planfile;
 
-import dev.pileus.model.internal.wiring.Requests;
+import dev.pileus.model.internal.wiring.Contexts;
 import dev.pileus.model.planfile.PlanFile.Consequence;
+import dev.pileus.model.planfile.internal.PlanFiles;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.Plannable;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
-import dev.pileus.model.text.Phrase;
 import java.time.Instant;
 import java.util.List;
 
@@ -26,27 +26,7 @@ public interface SavedPlan {
             PlannedCluster cluster,
             Messages messages)
             throws PlanFileException {
-        var secret = RequestSecrets.find(request);
-        if (secret.isPresent()) {
-            throw new PlanFileException(Phrase.of("planfile.unsaved.secret", secret.get()));
-        }
-        var plan = Requests.reviewed(request, image, context);
-        if (!plan.obstacles().isEmpty() || plan.isEmpty()) {
-            throw new PlanFileException(
-                    Phrase.of(
-                            plan.obstacles().isEmpty()
-                                    ? "planfile.unsaved.empty"
-                                    : "planfile.unsaved.obstacle"));
-        }
-        var title = plan.sheet(messages).title();
-        var now = messages.moments().now();
-        var consequences = Consequences.of(request, image, context, messages);
-        return switch (request) {
-            case ChangeRequest change -> new PlanFile(title, now, cluster, change, consequences);
-            case Requests.View change when Requests.isRegistered(change.request()) ->
-                    new PlanFormat.Version2(title, now, cluster, change, consequences);
-            default -> throw new PlanFileException(Phrase.of("planfile.unsaved.noRequest"));
-        };
+        return PlanFiles.INSTANCE.save(request, Contexts.facts(image, context), cluster, messages);
     }
 
     String title();

@@ -1,6 +1,7 @@
 package dev.pileus.model.request;
 
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.internal.wiring.Contexts;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
@@ -14,7 +15,7 @@ public interface Plannable {
     /// Computes the plan to show and run, without asking a server. It has an obstacle if the client
     /// lacks a right that it needs, or if it conflicts with a rolling maintenance or a repair.
     default PlannedChange plan(ClusterImage image, PlanningContext context) {
-        return Requests.plan(this, image, context);
+        return Requests.plan(this, Contexts.facts(image, context));
     }
 
     /// Computes the plan without the obstacles that [#plan] adds. For previews only; run the result

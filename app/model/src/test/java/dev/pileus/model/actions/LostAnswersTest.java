@@ -11,6 +11,7 @@ import dev.pileus.model.internal.maintenance.Relocation;
 import dev.pileus.model.internal.readback.FakeTimer;
 import dev.pileus.model.internal.readback.ResultReport;
 import dev.pileus.model.internal.readback.ServerChange;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.members.MemberRemoval;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Scene;
@@ -238,7 +239,7 @@ class LostAnswersTest {
                 "GET /1.0/instances/web",
                 Json.mapper().writeValueAsString(Guest.running("web").instance()));
         var move = new Relocation(new InstanceKey("default", "web"), "m2");
-        return new Sample(move::moveWithRestart);
+        return new Sample(api -> move.moveWithRestart(StepContext.detached(api)));
     }
 
     private static MemberRemoval removal() {

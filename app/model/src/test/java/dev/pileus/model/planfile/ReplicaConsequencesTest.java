@@ -48,8 +48,7 @@ class ReplicaConsequencesTest {
         var facts = PlanFacts.of(image, "").with(new ReplicaReadiness(Set.of()), passed);
         return Consequences.of(
                 new MemberRequest.Evacuate("m1", EvacuationMode.AUTOMATIC),
-                image,
-                Contexts.of(facts),
+                Contexts.facts(image, Contexts.of(facts)),
                 Messages.symbolic());
     }
 }

@@ -3,6 +3,7 @@ package dev.pileus.model.planfile;
 import static dev.pileus.model.placement.ScriptedScene.script;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.internal.wiring.Contexts;
 import dev.pileus.model.placement.ScriptedScene;
 import dev.pileus.model.placement.ScriptletExample;
 import dev.pileus.model.plan.EvacuationMode;
@@ -41,8 +42,7 @@ class ScriptedConsequencesTest {
         var scene = Scene.of(Software.INCUS_NEWEST, members).running("m1", "a");
         return Consequences.of(
                 new MemberRequest.Evacuate("m1", EvacuationMode.AUTOMATIC),
-                ScriptedScene.image(scene, scriptlet),
-                PlanningContext.of(""),
+                Contexts.facts(ScriptedScene.image(scene, scriptlet), PlanningContext.of("")),
                 ScriptedScene.ENGLISH);
     }
 }

@@ -3,6 +3,7 @@ package dev.pileus.model.planfile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.StorageVolume;
+import dev.pileus.model.internal.wiring.Contexts;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
 import dev.pileus.model.planfile.PlanFile.Consequence;
@@ -42,8 +43,9 @@ class VolumeConsequencesTest {
                         Instant.parse(created));
         return Consequences.of(
                 new VolumeRequest.Delete(new Entity.Volume("fast", "default", "data", "m1")),
-                Scene.of(Software.INCUS_NEWEST, "m1").image(),
-                PlanningContext.of("").withVolumes(Map.of("fast", List.of(volume))),
+                Contexts.facts(
+                        Scene.of(Software.INCUS_NEWEST, "m1").image(),
+                        PlanningContext.of("").withVolumes(Map.of("fast", List.of(volume)))),
                 ENGLISH);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.Profile.ProfileUpdate;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.internal.wiring.Contexts;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Peers;
@@ -104,7 +105,7 @@ class SharedEditIT {
     }
 
     private static PlannedChange reviewed(LiveRequests console, ConfigChange change) {
-        return Requests.reviewed(change, console.image(), PlanningContext.of(""));
+        return Requests.reviewed(change, Contexts.facts(console.image(), PlanningContext.of("")));
     }
 
     private static ConfigChange limit(LiveRequests console) {

@@ -10,6 +10,7 @@ import dev.pileus.api.Profile.ProfileUpdate;
 import dev.pileus.api.StatusCode;
 import dev.pileus.api.StoragePool;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.internal.wiring.Contexts;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.store.ClusterDefinitions;
@@ -81,20 +82,21 @@ class SharedEditTest {
                         List.of());
         return Requests.reviewed(
                 change,
-                new ClusterImage(
-                        image.takenAt(),
-                        image.link(),
-                        image.server(),
-                        image.cluster(),
-                        image.members(),
-                        List.of(),
-                        instances,
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        image.unread(),
-                        definitions),
-                PlanningContext.of(""));
+                Contexts.facts(
+                        new ClusterImage(
+                                image.takenAt(),
+                                image.link(),
+                                image.server(),
+                                image.cluster(),
+                                image.members(),
+                                List.of(),
+                                instances,
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                image.unread(),
+                                definitions),
+                        PlanningContext.of("")));
     }
 
     private PlannedChange editProfile(

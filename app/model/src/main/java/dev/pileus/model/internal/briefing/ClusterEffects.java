@@ -8,10 +8,10 @@ import dev.pileus.model.internal.effect.Affected;
 import dev.pileus.model.internal.effect.Affected.Type;
 import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.effect.Effect.Kind;
+import dev.pileus.model.internal.members.RemovalPlan;
 import dev.pileus.model.internal.network.ListenerKind;
 import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.internal.state.OwnWork;
-import dev.pileus.model.members.MemberRemoval;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Subject;
@@ -27,7 +27,7 @@ final class ClusterEffects {
     private ClusterEffects() {}
 
     /// Returns the effects of a removal, without those of its evacuation.
-    static List<Effect> of(MemberRemoval plan, ClusterImage image) {
+    static List<Effect> of(RemovalPlan plan, ClusterImage image) {
         var removal = plan.removal();
         var member = Type.MEMBER.named(removal.member());
         if (removal.answers()) {

@@ -20,9 +20,11 @@ import dev.pileus.model.internal.effect.Affecting;
 import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.effect.Effect.Kind;
 import dev.pileus.model.internal.effect.PlanWrapper;
+import dev.pileus.model.internal.members.RemovalPlan;
 import dev.pileus.model.internal.snapshots.RollbackPlan;
 import dev.pileus.model.members.GroupEdit;
 import dev.pileus.model.members.MemberRemoval;
+import dev.pileus.model.plan.internal.ReleasedForecasts;
 import dev.pileus.model.planfile.ReopenedPlan;
 import dev.pileus.model.repair.RaftNodeRemoval;
 import dev.pileus.model.store.ClusterImage;
@@ -57,7 +59,9 @@ public final class PlanEffects {
             case VolumeChange plan -> InstanceEffects.of(plan, image);
             case VolumeBatch plan ->
                     plan.changes().stream().flatMap(change -> own(change, image).stream()).toList();
-            case MemberRemoval plan -> ClusterEffects.of(plan, image);
+            case MemberRemoval plan ->
+                    own(new RemovalPlan(ReleasedForecasts.decode(plan.removal()), plan), image);
+            case RemovalPlan plan -> ClusterEffects.of(plan, image);
             case DefinitionDeletion plan -> ClusterEffects.ofDeletion(plan.users().keySet(), image);
             case ResourceDeletion plan -> ClusterEffects.ofDeletion(plan.users().keySet(), image);
             case GroupEdit plan when plan.isDestructive() ->

@@ -19,11 +19,11 @@ import java.util.stream.Stream;
 
 /// Formats the result of an evacuation or restore: what was done, what was not, and what to do
 /// next.
-final class OutcomeTexts {
+public final class OutcomeTexts {
 
     private OutcomeTexts() {}
 
-    static List<Remark> of(PlanResult result, Remark headline) {
+    public static List<Remark> of(PlanResult result, Remark headline) {
         var more =
                 differences(result).stream()
                         .filter(one -> !one.sentences().equals(headline.detail()));
@@ -81,7 +81,7 @@ final class OutcomeTexts {
                         Phrase.of("plan.result.missing.detail"));
     }
 
-    static Remark headline(PlanResult result) {
+    public static Remark headline(PlanResult result) {
         var member = result.plan().member();
         return switch (result.ending()) {
             case Ending.Done() -> done(result);

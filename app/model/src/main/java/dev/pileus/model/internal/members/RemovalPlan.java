@@ -46,6 +46,17 @@ public record RemovalPlan(
         CephRemovalPlan ceph)
         implements StepPlan {
 
+    public RemovalPlan(RemovalAssessment assessment, MemberRemoval rest) {
+        this(
+                assessment,
+                rest.volumes(),
+                rest.volumesKnown(),
+                rest.images(),
+                rest.imagesKnown(),
+                rest.commands(),
+                rest.ceph());
+    }
+
     /// Plans the removal of a member.
     ///
     /// @param volumes the custom volumes and buckets of all members, by pool name; empty if they

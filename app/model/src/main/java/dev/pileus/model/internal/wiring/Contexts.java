@@ -20,9 +20,9 @@ public final class Contexts {
 
     private Contexts() {}
 
-    /// Implements `PlanInputs.contextFor`; blocks.
-    public static PlanningContext read(Plannable request, Sources sources, ClusterImage image) {
-        return of(Planner.read(Requests.of(request), sources, local(sources, image)));
+    /// Reads all that a request needs; blocks.
+    public static PlanFacts read(Plannable request, Sources sources, ClusterImage image) {
+        return Planner.read(Requests.of(request), sources, local(sources, image));
     }
 
     /// Returns the facts that take no request to a server.
@@ -38,6 +38,7 @@ public final class Contexts {
                         context -> context.withVolumes(Map.of(pool, volumes)));
     }
 
+    /// Unwraps the context that a released entry point was given.
     public static PlanFacts facts(ClusterImage image, PlanningContext context) {
         var values =
                 context.certificateListener() instanceof Carrier carrier
@@ -46,16 +47,22 @@ public final class Contexts {
         return new PlanFacts(image, context.remote(), values).with(BASE, context);
     }
 
-    public static PlanningContext of(PlanFacts facts) {
+    /// Returns the facts that the released requests need, which are components of the context.
+    public static PlanningContext plain(PlanFacts facts) {
         var context = facts.find(BASE).orElseGet(() -> PlanningContext.of(facts.remote()));
-        var others = new HashMap<Need<?>, Object>();
-        for (var entry : facts.values().entrySet()) {
-            if (entry.getKey() instanceof Needs.Part part) {
+        for (var need : facts.values().keySet()) {
+            if (need instanceof Needs.Part part) {
                 context = facts.get(part).apply(context);
-            } else if (!entry.getKey().equals(BASE)) {
-                others.put(entry.getKey(), entry.getValue());
             }
         }
+        return context;
+    }
+
+    /// Wraps all facts in a context that a released entry point returns.
+    public static PlanningContext of(PlanFacts facts) {
+        var context = plain(facts);
+        var others = new HashMap<>(facts.values());
+        others.keySet().removeIf(need -> need instanceof Needs.Part || need.equals(BASE));
         return others.isEmpty()
                 ? context
                 : context.withCertificateListener(

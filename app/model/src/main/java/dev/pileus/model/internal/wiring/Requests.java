@@ -32,17 +32,14 @@ public final class Requests {
     }
 
     /// Implements [Plannable#plan].
-    public static PlannedChange plan(
-            Plannable request, ClusterImage image, PlanningContext context) {
+    public static PlannedChange plan(Plannable request, PlanFacts facts) {
         return Planner.plan(
-                request instanceof View(var inner) ? inner : new Released(request, false),
-                Contexts.facts(image, context));
+                request instanceof View(var inner) ? inner : new Released(request, false), facts);
     }
 
     /// Computes the plan of [#of].
-    public static PlannedChange reviewed(
-            Plannable request, ClusterImage image, PlanningContext context) {
-        return Planner.plan(of(request), Contexts.facts(image, context));
+    public static PlannedChange reviewed(Plannable request, PlanFacts facts) {
+        return Planner.plan(of(request), facts);
     }
 
     /// Returns a request in the form that released signatures take.
@@ -99,13 +96,16 @@ public final class Requests {
 
         @Override
         public PlannedChange draft(PlanFacts facts) {
-            var context = Contexts.of(facts);
+
             if (request instanceof ChangeRequest known) {
                 boolean stops =
                         known instanceof MemberRequest || known instanceof InstanceRequest.Move;
                 var image = stops ? ReplicaReadiness.inform(facts) : facts.image();
-                return RollbackPlan.of(known, Drafts.of(known, isReviewed, image, context), facts);
+                var draft = Drafts.of(known, isReviewed, image, Contexts.plain(facts));
+                return RollbackPlan.of(known, draft, facts);
             }
+            // A program's own request may pass the context on to a released entry point.
+            var context = Contexts.of(facts);
             return isOwnPlan()
                     ? request.plan(facts.image(), context)
                     : request.draft(facts.image(), context);

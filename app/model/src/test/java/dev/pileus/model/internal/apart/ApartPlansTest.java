@@ -18,6 +18,7 @@ import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.state.ApartRules;
 import dev.pileus.model.internal.state.PlacementGroups;
 import dev.pileus.model.internal.status.WhatIf;
+import dev.pileus.model.internal.wiring.Contexts;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.placement.ScriptletExample;
 import dev.pileus.model.plan.FailureImpact;
@@ -73,7 +74,11 @@ class ApartPlansTest {
     void aLaunchReadsTheRuleFromAProfile() {
         var request = create(InstanceSource.image("any"), "", Map.of());
 
-        assertThat(target(Requests.reviewed(request, withProfile(), PlanningContext.of(""))))
+        assertThat(
+                        target(
+                                Requests.reviewed(
+                                        request,
+                                        Contexts.facts(withProfile(), PlanningContext.of("")))))
                 .isEqualTo("m2");
     }
 
@@ -271,7 +276,7 @@ class ApartPlansTest {
     }
 
     private PlannedChange plan(Plannable request) {
-        return Requests.reviewed(request, scene.image(), PlanningContext.of(""));
+        return Requests.reviewed(request, Contexts.facts(scene.image(), PlanningContext.of("")));
     }
 
     private static InstanceRequest.Create create(

@@ -291,7 +291,9 @@ class ExpectedResultsTest {
     void anEvacuationExpectsItsMemberEvacuatedAndItsInstancesMoved() {
         var plan = EvacuationPlan.of(three().add(BARE).image(), "m1", EvacuationMode.AUTOMATIC);
 
-        assertThat(ExpectedMaintenance.of(plan, () -> Duration.ZERO, _ -> false))
+        assertThat(
+                        ExpectedMaintenance.of(
+                                ReleasedForecasts.decode(plan), () -> Duration.ZERO, (_, _) -> {}))
                 .map(postcondition -> ENGLISH.text(postcondition.expected()))
                 .contains("m1 is evacuated.", "web runs on m2.");
     }

@@ -7,7 +7,6 @@ import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.backup.pause.PauseMark.Work;
 import dev.pileus.model.internal.state.ShutdownLimit;
-import dev.pileus.model.internal.steps.ReleasedTasks;
 import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
@@ -30,14 +29,6 @@ public final class StopMarks {
     private static final Duration LONGEST_WORK = Duration.ofHours(6);
 
     private StopMarks() {}
-
-    public static void set(ServerApi server, Instance instance, Work work) {
-        set(server, instance, work, instance.project());
-    }
-
-    public static void set(ServerApi server, Instance instance, Work work, String project) {
-        set(ReleasedTasks.context(server), instance, work, project);
-    }
 
     /// Marks an instance that stays in its project.
     public static void set(StepContext context, Instance instance, Work work) {
