@@ -97,11 +97,7 @@ class HealthViewIT {
         console.show(image);
         Desktop.act(() -> {
             var view =
-                    new HealthView(
-                            console.shell(),
-                            commands,
-                            (_, _) -> new Region(),
-                            ClusterImage::nothing);
+                    new HealthView(console.shell(), commands, (_, _) -> new Region(), () -> image);
             view.add(new Lifetime());
             view.show(new HealthState.Checked(report, true, Optional.empty()));
         });
@@ -135,6 +131,7 @@ class HealthViewIT {
         try (var console = open("light", "en", "1440x900")) {
             show(console, SampleCluster.image());
             assertThat(console.shows("#silent-members")).isTrue();
+            assertThat(console.says("1 new server warning")).isTrue();
             assertThat(FxThread.ask(console.node("#health-pill")::getAccessibleText))
                     .contains("node6");
             assertThat(FxThread.ask(() -> console.shell().health().get()).map(Pill::tone))
