@@ -134,6 +134,14 @@ class FindingsAsObstaclesTest {
     }
 
     @Test
+    void aTrustStoreThatLacksMostMembersProvesNothing() {
+        cluster.scene.add(GUEST);
+        cluster.certificates.subList(0, 2).clear();
+
+        assertThat(obstacles(MOVE)).isEmpty();
+    }
+
+    @Test
     void aLostPoolBlocksItsUseButNotTheRebootThatMayMendIt() {
         cluster.scene.add(GUEST);
         lose(new Availability.Item("m1", Availability.Kind.POOL, "", "default"));

@@ -43,7 +43,8 @@ public record MemberCertificates(List<Certificate> leftover, List<MemberImage> w
     }
 
     /// Returns the members that the others certainly refuse: the whole trust store is known, and
-    /// none of its certificates can be theirs.
+    /// none of its certificates can be theirs. A list that lacks most members is no evidence, since
+    /// the database needs a trusted majority.
     public static List<String> untrusted(ClusterImage image) {
         var match = of(image);
         boolean certain =
@@ -51,7 +52,7 @@ public record MemberCertificates(List<Certificate> leftover, List<MemberImage> w
                         && !image.isRestricted()
                         && !IdentityView.in(image).mayMiss("")
                         && match.leftover.isEmpty()
-                        && match.without.size() < image.members().size();
+                        && 2 * match.without.size() <= image.members().size();
         return certain ? match.without.stream().map(MemberImage::name).toList() : List.of();
     }
 }
