@@ -58,6 +58,17 @@ final class StepExecutor {
         this.progress = progress;
     }
 
+    /// How one attempt at a step has ended.
+    private sealed interface StepResult {
+        record Done() implements StepResult {}
+
+        record Failed(RuntimeException cause, Phrase headline, Phrase words)
+                implements StepResult {}
+
+        /// The server may have made the change.
+        record Unknown(RuntimeException cause, Phrase words) implements StepResult {}
+    }
+
     Outcome run() {
         var steps = plan.steps();
         expected.putAll(
@@ -137,24 +148,36 @@ final class StepExecutor {
             return;
         }
         tell(step, new State(Phrase.of("plan.stage.running"), Tone.OK));
+        switch (attempt(step, share)) {
+            case StepResult.Done _ -> tell(step, State.DONE);
+            case StepResult.Failed(var cause, var headline, var words) ->
+                    report(step, cause, "plan.stage.failed", headline, words);
+            case StepResult.Unknown(var cause, var words) -> {
+                var headline = Phrase.of("plan.unanswered", step.subject(), step.action());
+                report(step, cause, "plan.stage.unanswered", headline, words);
+            }
+        }
+    }
+
+    private StepResult attempt(StepPlan.Step step, DoubleConsumer share) {
         try {
             share.accept(0);
             var attempt = readBack.attempt(step);
             new StepContext(server, progress::isStopped, share, attempt).run(tasks.apply(step));
             attempt.expect(expected.getOrDefault(step, List.of()));
-            tell(step, State.DONE);
+            return new StepResult.Done();
         } catch (ClientException | UncheckedIOException refusal) {
-            failed(step, refusal, Optional.empty(), ErrorTexts.of(refusal));
+            return failed(step, refusal, Optional.empty(), ErrorTexts.of(refusal));
         } catch (StepPlan.FailedException failure) {
-            failed(step, failure, failure.result(), failure.words());
+            return failed(step, failure, failure.result(), failure.words());
         } catch (UnknownResultException open) {
             var words = List.of(open.finding(), ErrorTexts.of(open.failure()));
-            unknown(step, open.failure(), new Phrase.Joined(" ", words));
+            return new StepResult.Unknown(open.failure(), new Phrase.Joined(" ", words));
         } catch (RuntimeException unexpected) {
             if (!plan.goesOnAfterFailure(step)) {
                 throw unexpected;
             }
-            failed(step, unexpected, Optional.empty(), ErrorTexts.of(unexpected));
+            return failed(step, unexpected, Optional.empty(), ErrorTexts.of(unexpected));
         }
     }
 
@@ -164,20 +187,14 @@ final class StepExecutor {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    private void failed(
+    private StepResult failed(
             StepPlan.Step step, RuntimeException cause, Optional<Phrase> result, Phrase words) {
         if (result.isEmpty()
                 && step.task() instanceof ServerChange
                 && OperationWatch.mayHaveTakenEffect(cause)) {
-            unknown(step, cause, words);
-        } else {
-            report(step, cause, "plan.stage.failed", result.orElse(plan.failure(step)), words);
+            return new StepResult.Unknown(cause, words);
         }
-    }
-
-    private void unknown(StepPlan.Step step, RuntimeException cause, Phrase words) {
-        var headline = Phrase.of("plan.unanswered", step.subject(), step.action());
-        report(step, cause, "plan.stage.unanswered", headline, words);
+        return new StepResult.Failed(cause, result.orElse(plan.failure(step)), words);
     }
 
     private void report(
