@@ -11,6 +11,7 @@ import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.steps.ContextTask;
 import dev.pileus.model.internal.steps.PlanRuns;
+import dev.pileus.model.internal.steps.ReleasedTasks;
 import dev.pileus.model.internal.steps.RunResult;
 import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.text.Language;
@@ -196,8 +197,7 @@ public final class PlanRunner {
         long begun = System.nanoTime();
         Outcome outcome;
         try {
-            outcome =
-                    readBack.binding().call(() -> plan.run(new Permit(server, readBack), progress));
+            outcome = ReleasedTasks.run(plan, new Permit(server, readBack), progress);
         } catch (RuntimeException thrown) {
             events.publish(PlanEvents.failure(plan).withError(ErrorTexts.of(thrown)));
             throw thrown;

@@ -7,6 +7,8 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.client.ServerClient;
 import dev.pileus.model.change.PlanSheet.State;
 import dev.pileus.model.change.PlannedChange.FollowUp;
+import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.internal.expected.Recheck;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.FakeTimer;
@@ -194,6 +196,49 @@ class ReadBackTest {
         earlier = run(plan).outcome().states();
 
         assertThat(verdict(run(plan))).isEqualTo(Verdict.DIFFERS);
+    }
+
+    @Test
+    void aProgramsOwnTaskPassesTheContextToATaskThatItWraps() {
+        cancelsAfterSending = true;
+        ContextTask wrapped =
+                context -> {
+                    sent.incrementAndGet();
+                    assertThat(context.isStopped()).isTrue();
+                    context.readBack().found(STOPPED);
+                };
+        var own = step("a", api -> wrapped.run(api));
+
+        assertThat(run(new Sample(List.of(own))).findings()).containsExactly(STOPPED.inRow(own));
+    }
+
+    @Test
+    void aProgramsOwnPlanKeepsTheReadBackOfWhatItWraps() {
+        var noted = ResultFinding.noted(Phrase.verbatim("web is on m3."));
+        ContextTask task = context -> context.readBack().found(noted);
+        var wrapped = plan(_ -> STOPPED);
+        var own =
+                new PlannedChange() {
+                    @Override
+                    public PlanSheet sheet(Messages messages) {
+                        return wrapped.sheet(messages);
+                    }
+
+                    @Override
+                    public Outcome run(PlanRunner.Permit permit, Progress progress) {
+                        task.run(permit.server());
+                        return wrapped.run(permit, progress);
+                    }
+                };
+
+        var outcome = runner.run(own, Consent.NONE, new Attempt());
+
+        assertThat(outcome.isDone()).isFalse();
+        assertThat(outcome.remarks())
+                .map(remark -> ENGLISH.text(remark.sentences()))
+                .containsExactly(
+                        "1 result differs from the plan. web is stopped. Start it.",
+                        "web is on m3.");
     }
 
     @Test

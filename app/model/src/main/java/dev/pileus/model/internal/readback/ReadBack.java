@@ -9,7 +9,6 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -19,11 +18,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Collects the expected results of one run of a plan, and reads them back. The runner binds it
-/// while the plan runs, so that it reaches the plan through any wrapper. Thread-safe.
+/// Collects the expected results of one run of a plan, and reads them back. The permit of the run
+/// holds it, so that it reaches the plan through any wrapper. Thread-safe.
 public final class ReadBack {
-
-    private static final ScopedValue<ReadBack> CURRENT = ScopedValue.newInstance();
 
     private final Poller poller;
     private final Consumer<Phrase> activity;
@@ -67,23 +64,6 @@ public final class ReadBack {
         this.checked = run.checked;
         this.findings = run.findings;
         this.step = step;
-    }
-
-    /// Returns the read-back of the plan, or of the step's task, that runs on this thread.
-    ///
-    /// @throws java.util.NoSuchElementException outside a run
-    public static ReadBack current() {
-        return CURRENT.get();
-    }
-
-    /// Returns the [#current] read-back; empty outside a run.
-    public static Optional<ReadBack> running() {
-        return CURRENT.isBound() ? Optional.of(CURRENT.get()) : Optional.empty();
-    }
-
-    /// Returns the binding that makes this read-back the [#current] one.
-    public ScopedValue.Carrier binding() {
-        return ScopedValue.where(CURRENT, this);
     }
 
     /// Returns this read-back for one attempt at a step, and forgets the step's earlier attempts.

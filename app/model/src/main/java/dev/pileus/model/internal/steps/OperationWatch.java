@@ -16,8 +16,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Waits for a server's operation, and decides what a lost answer means. No other class of the
-/// console does either.
+/// Waits for a server's operation, and decides what a lost answer means.
 ///
 /// @param news receives the operation each time that it is found still running
 public record OperationWatch(ServerApi server, Operation operation, Consumer<Operation> news) {

@@ -58,7 +58,11 @@ public record StepContext(
 
     /// Runs any task in this context.
     public void run(Task task) {
-        ReleasedTasks.run(task, this);
+        if (task instanceof ContextTask own) {
+            own.run(this);
+        } else {
+            ReleasedTasks.run(task, this);
+        }
     }
 
     /// Waits for a request's operation, and tries to cancel it if the user cancels the plan.
