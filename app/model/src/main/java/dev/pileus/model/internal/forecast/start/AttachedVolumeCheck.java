@@ -1,28 +1,22 @@
 package dev.pileus.model.internal.forecast.start;
 
-import dev.pileus.api.Project;
 import dev.pileus.api.StoragePool;
 import dev.pileus.model.internal.forecast.start.Arrival.Device;
 import dev.pileus.model.internal.forecast.start.StartRisk.Cause;
+import dev.pileus.model.internal.ties.LocalVolume;
 import dev.pileus.model.store.ClusterImage;
-import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Finds the volumes of local pools that an instance needs and its target lacks. A volume of the
 /// same name on the target satisfies the server, but holds other data.
 final class AttachedVolumeCheck implements StartCheck {
-    private static final String CUSTOM = "/volumes/custom/";
 
     private final ClusterImage image;
     private final Map<String, Set<LocalVolume>> byPool = new HashMap<>();
-
-    private record LocalVolume(String project, String name, String member) {}
 
     AttachedVolumeCheck(ClusterImage image) {
         this.image = image;
@@ -64,35 +58,7 @@ final class AttachedVolumeCheck implements StartCheck {
     }
 
     private Set<LocalVolume> volumes(StoragePool pool) {
-        return byPool.computeIfAbsent(
-                pool.name(),
-                _ ->
-                        pool.usedBy().stream()
-                                .filter(url -> url.contains(CUSTOM))
-                                .flatMap(url -> parse(url).stream())
-                                .collect(Collectors.toSet()));
-    }
-
-    private static Optional<LocalVolume> parse(String url) {
-        try {
-            var uri = URI.create(url);
-            var name = String.valueOf(uri.getPath()).replaceFirst(".*" + CUSTOM, "");
-            return parameter(uri, "target=")
-                    .map(member ->
-                            new LocalVolume(
-                                    parameter(uri, "project=").orElse(Project.DEFAULT),
-                                    name,
-                                    member));
-        } catch (IllegalArgumentException malformed) {
-            return Optional.empty();
-        }
-    }
-
-    private static Optional<String> parameter(URI uri, String prefix) {
-        return Stream.of(Objects.requireNonNullElse(uri.getQuery(), "").split("&", -1))
-                .filter(one -> one.startsWith(prefix))
-                .map(one -> one.substring(prefix.length()))
-                .findFirst();
+        return byPool.computeIfAbsent(pool.name(), _ -> Set.copyOf(LocalVolume.in(pool)));
     }
 
     /// Returns the volume's name, without the path inside it that a source may add.
