@@ -237,6 +237,11 @@ class DatabaseRepairIT {
         window.click("#wizard-next");
         window.awaitSaid("Go on with the copy of m1");
         window.awaitSaid("Recommended survivor: m1");
+        // The console has not seen the engine's cluster work, and so knows none of its instances.
+        window.awaitSaid(
+                cluster instanceof PileusCluster
+                        ? "Unknown instances and volumes on"
+                        : "at least ");
         window.photograph("repair-recipes-" + product);
         var before = cluster.member("m1").pid();
         if (host.isEmpty()) {

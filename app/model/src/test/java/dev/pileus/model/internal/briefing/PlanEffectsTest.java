@@ -4,20 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.internal.DataIdentity;
+import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.definitions.VolumeChange;
 import dev.pileus.model.instances.PowerChange.Power;
 import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
+import dev.pileus.model.request.ArchiveRequest;
 import dev.pileus.model.request.ChangeRequest;
+import dev.pileus.model.request.DefinitionChange;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -62,6 +67,40 @@ class PlanEffectsTest {
         assertThat(effects(removal).getFirst())
                 .contains("web is lost", "copy its pools")
                 .doesNotContain("start");
+    }
+
+    @Test
+    void aNewPoolErasesItsDisksAndAnExportOverwritesItsFile() {
+        scene.running("m1", "web").extension("container_backup");
+        var disks = Map.of("m1", Map.of("source", "/dev/sdb", "source.wipe", "true"));
+        var pool =
+                new DefinitionRequest(
+                        DefinitionRequest.Kind.POOL,
+                        "",
+                        "new",
+                        "zfs",
+                        "",
+                        Map.of(),
+                        disks,
+                        false,
+                        List.of("m1:/dev/sdb"),
+                        List.of());
+        var export =
+                new ArchiveRequest.Export(
+                        new Entity.Instance("default", "web"), Path.of("web.tar"), true, true);
+
+        assertThat(effects(new DefinitionChange.Define(pool)))
+                .containsExactly("DATA_LOST All data on m1:/dev/sdb is erased");
+        assertThat(effects(export).getFirst()).matches("DATA_LOST .*web.tar is overwritten");
+    }
+
+    @Test
+    void aRemovalHasTheEffectsOfItsEvacuation() {
+        scene.running("m4", "web");
+
+        assertThat(effects(new MemberRequest.Remove("m4")))
+                .anyMatch(line -> line.startsWith("DATA_LOST The local storage of m4 is deleted"))
+                .anyMatch(line -> line.startsWith("RESTARTS web"));
     }
 
     @Test
