@@ -35,6 +35,9 @@ final class DaemonProcess {
     private static final Duration STOPPED_WITHIN = Duration.ofMinutes(2);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
+    /// Enough for a stack trace with its causes, and for the lines that led to it.
+    private static final int QUOTED_LINES = 80;
+
     private final String name;
     private final int port;
     private final Path stateDir;
@@ -260,18 +263,20 @@ final class DaemonProcess {
 
     private void failIfEnded() {
         if (!isRunning()) {
-            throw new IllegalStateException(describeExit());
+            throw new IllegalStateException(describe());
         }
     }
 
-    /// Describes the daemon's exit with the last ten lines of its output.
-    String describeExit() {
+    /// Says whether the daemon is running, and quotes the end of its output.
+    String describe() {
+        var state = "Daemon of " + name + (isRunning() ? " is running" : " ended");
         try {
-            var lines = Files.readAllLines(stateDir.resolveSibling(name + ".out"));
-            var last = lines.subList(Math.max(0, lines.size() - 10), lines.size());
-            return "Daemon of " + name + " ended: " + String.join("\n", last);
+            var output = Files.readAllBytes(stateDir.resolveSibling(name + ".out"));
+            var lines = new String(output, StandardCharsets.UTF_8).lines().toList();
+            var last = lines.subList(Math.max(0, lines.size() - QUOTED_LINES), lines.size());
+            return state + ": " + String.join("\n", last);
         } catch (IOException e) {
-            return "Daemon of " + name + " ended without a word";
+            return state + " without a word";
         }
     }
 }

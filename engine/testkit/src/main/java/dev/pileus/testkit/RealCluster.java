@@ -105,10 +105,9 @@ public abstract sealed class RealCluster implements AutoCloseable
             close();
             throw new UncheckedIOException("Cannot prepare the cluster", e);
         } catch (RuntimeException e) {
-            daemons.values().stream()
-                    .filter(daemon -> !daemon.isRunning())
-                    .forEach(daemon ->
-                            e.addSuppressed(new IllegalStateException(daemon.describeExit())));
+            for (var daemon : daemons.values()) {
+                e.addSuppressed(new IllegalStateException(daemon.describe()));
+            }
             close();
             throw e;
         }
