@@ -9,6 +9,7 @@ import dev.pileus.model.internal.forecast.start.ReplicaStops;
 import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.internal.maintenance.MoveRisks;
 import dev.pileus.model.internal.maintenance.ReplicaReadiness;
+import dev.pileus.model.internal.maintenance.RiskEffects;
 import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.state.ShutdownLimit;
 import dev.pileus.model.plan.StockCommands;
@@ -239,7 +240,9 @@ public record InstanceMove(
             return Phrase.of("members.move.summary", destination());
         }
         if (hindrances.isEmpty() && !cautions.isEmpty()) {
-            return cautions.getFirst().headline();
+            var first = cautions.getFirst();
+            var risks = moves.getFirst().warned().among(List.of(first)).risks();
+            return (risks.isEmpty() ? first : RiskEffects.remark(risks.getFirst())).headline();
         }
         return hindrances.isEmpty()
                 ? new Phrase.Joined(

@@ -1,10 +1,15 @@
 package dev.pileus.model.members;
 
+import dev.pileus.model.internal.effect.Affected;
+import dev.pileus.model.internal.effect.Affecting;
+import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.expected.ExpectedInstance;
 import dev.pileus.model.internal.expected.InstanceGoal;
 import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.internal.maintenance.MoveRisks;
 import dev.pileus.model.internal.maintenance.Relocation;
+import dev.pileus.model.internal.maintenance.RiskEffects;
+import dev.pileus.model.internal.maintenance.RsyncLosses;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.state.ShutdownLimit;
@@ -13,7 +18,10 @@ import dev.pileus.model.internal.steps.ContextTask;
 import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.members.InstanceMove.Manner;
 import dev.pileus.model.members.InstanceMove.Move;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,7 +30,31 @@ import java.util.Set;
 ///
 /// @param cautions those of the plan, whose announced losses are no differences
 record InstanceMoveTask(Move move, List<Remark> cautions)
-        implements ContextTask, Expecting, Stopping, MoveRisks.Source {
+        implements ContextTask, Expecting, Stopping, Affecting, MoveRisks.Source {
+
+    @Override
+    public List<Effect> effects(ClusterImage image) {
+        var key = move.instance();
+        var effects = new ArrayList<Effect>();
+        var converter = new RiskEffects(Effect.Kind.DOWN, Set.of());
+        var risks =
+                warned().risks().stream().filter(risk -> risk.instances().contains(key)).toList();
+        // A risk of several instances is stated by the move of the first.
+        risks.stream()
+                .filter(risk -> risk.instances().getFirst().equals(key))
+                .forEach(risk -> effects.addAll(converter.of(risk)));
+        RsyncLosses.betweenMembers(image, key).ifPresent(effects::add);
+        if (move.manner().isRescue()) {
+            effects.add(
+                    Effect.of(Effect.Kind.DATA_LOST, Affected.of(key), "plan.effect.corrupted")
+                            .certainIf(false)
+                            .because(Phrase.of("plan.effect.why.rescue", move.from())));
+        } else if (move.manner() == Manner.RESTARTS
+                && risks.stream().noneMatch(StartRisk::isCertain)) {
+            effects.add(Effect.restarts(Affected.of(key)));
+        }
+        return effects;
+    }
 
     @Override
     public MoveRisks warned() {

@@ -5,6 +5,7 @@ import dev.pileus.model.internal.forecast.start.Hazard;
 import dev.pileus.model.internal.forecast.start.MaintenanceForecast;
 import dev.pileus.model.internal.forecast.start.MemoryEstimate;
 import dev.pileus.model.internal.forecast.start.StartRisk;
+import dev.pileus.model.internal.maintenance.RiskEffects;
 import dev.pileus.model.members.CautionTexts;
 import dev.pileus.model.plan.Caution;
 import dev.pileus.model.plan.Destination;
@@ -157,7 +158,7 @@ final class CapacityRules {
         // The files of runs hold these keys.
         var key = cause.hazard().textKey() + " " + String.join("\t", cause.arguments());
         return new Warning(
-                risk.remark(),
+                RiskEffects.remark(risk),
                 risk.instances().stream()
                         .map(instance -> key + " " + instance.title())
                         .collect(Collectors.toSet()),

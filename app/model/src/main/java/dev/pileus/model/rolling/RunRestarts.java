@@ -1,6 +1,7 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.api.Instance;
+import dev.pileus.model.internal.maintenance.RsyncLosses;
 import dev.pileus.model.plan.EvacuationMode;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.InstancePrediction;
@@ -14,17 +15,21 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// Collects the instances that a run restarts, on their way to another member and on their way
-/// back.
+/// back, and the containers whose files may change on the way.
 final class RunRestarts {
     private static final int NAMED = 20;
 
     private final Set<String> twice = new TreeSet<>();
     private final Set<String> once = new TreeSet<>();
+    private final Set<String> byRsync = new TreeSet<>();
 
     void add(ClusterImage image, EvacuationPlan plan) {
         var prediction = new InstancePrediction(image);
         for (var one : plan.instances()) {
             var instance = image.instance(one.key()).orElseThrow();
+            if (RsyncLosses.of(image, one).isPresent()) {
+                byRsync.add(one.key().title());
+            }
             boolean moves =
                     one.running()
                             && one.action().moves()
@@ -46,8 +51,11 @@ final class RunRestarts {
     }
 
     List<Remark> remarks() {
-        return Stream.concat(
-                        remark("plan.restarts.twice", twice), remark("plan.restarts.once", once))
+        return Stream.of(
+                        remark("plan.restarts.rsync", byRsync),
+                        remark("plan.restarts.twice", twice),
+                        remark("plan.restarts.once", once))
+                .flatMap(remarks -> remarks)
                 .toList();
     }
 

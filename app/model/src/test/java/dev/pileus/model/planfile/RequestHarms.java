@@ -15,7 +15,8 @@ final class RequestHarms {
             OUTAGE access-revoke-client cluster-replace-certificate config-of-instance
             OUTAGE instance-change-power-freeze instance-change-power-stop member-evacuate-stop
             OUTAGE config-of-profile
-            INTERRUPTION balance copy-to-pool copy-to-project instance-change-power-restart
+            CHANGE balance copy-to-pool
+            INTERRUPTION copy-to-project instance-change-power-restart
             INTERRUPTION instance-move member-evacuate member-restore transfer
             NONE access-issue-token access-restrict-client access-revoke-trust-token apart
             NONE archive-export archive-import-instance archive-import-volume backup backup-proof

@@ -82,7 +82,7 @@ class RollingStartsTest {
         assertThat(plan.obstacles()).isEmpty();
         assertThat(FakeConsole.texts(plan.cautions()))
                 .contains(
-                        "after the move of web to m2",
+                        "192.0.2.1:80 stops answering after the move of web to m2",
                         "The forward 192.0.2.1 (port 80/tcp) of the bridge br stays on m1");
     }
 
@@ -100,6 +100,22 @@ class RollingStartsTest {
                         "2 instances will restart twice",
                         ": web1, web2.",
                         "1 instance will restart at least once: visitor.");
+    }
+
+    @Test
+    void namesTheContainersThatMoveByRsyncWithoutAWarningThatPauses() {
+        scene.pool("plain", "dir")
+                .add(Guest.running("web").device("root", "type=disk", "path=/", "pool=plain"));
+
+        var plan = plan();
+
+        assertThat(FakeConsole.texts(plan.cautions()))
+                .contains("1 container may lose hard links and ACLs");
+        var forecast = CapacityRules.evacuationPlan(scene.image(), "m1", plan.request());
+        var pausing =
+                CapacityRules.warnings(forecast, List.of("m1")).stream()
+                        .map(CapacityRules.Warning::remark);
+        assertThat(FakeConsole.texts(pausing.toList())).doesNotContain("hard links");
     }
 
     private RollingPlan plan() {

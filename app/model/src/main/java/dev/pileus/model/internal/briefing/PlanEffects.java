@@ -20,9 +20,12 @@ import dev.pileus.model.internal.effect.Affecting;
 import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.effect.Effect.Kind;
 import dev.pileus.model.internal.effect.PlanWrapper;
+import dev.pileus.model.internal.members.MemberMaintenance;
 import dev.pileus.model.internal.members.RemovalPlan;
+import dev.pileus.model.internal.members.RemovalTasks;
 import dev.pileus.model.internal.snapshots.RollbackPlan;
 import dev.pileus.model.members.GroupEdit;
+import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.members.MemberRemoval;
 import dev.pileus.model.plan.internal.ReleasedForecasts;
 import dev.pileus.model.planfile.ReopenedPlan;
@@ -61,6 +64,11 @@ public final class PlanEffects {
                     plan.changes().stream().flatMap(change -> own(change, image).stream()).toList();
             case MemberRemoval plan ->
                     own(new RemovalPlan(ReleasedForecasts.decode(plan.removal()), plan), image);
+            case MaintenancePlan plan ->
+                    MaintenanceEffects.of(ReleasedForecasts.decode(plan.plan()), image);
+            case MemberMaintenance plan -> MaintenanceEffects.of(plan.forecast(), image);
+            case RemovalTasks.Evacuate(var forecast) ->
+                    MaintenanceEffects.beforeRemoval(forecast, image);
             case RemovalPlan plan -> ClusterEffects.of(plan, image);
             case DefinitionDeletion plan -> ClusterEffects.ofDeletion(plan.users().keySet(), image);
             case ResourceDeletion plan -> ClusterEffects.ofDeletion(plan.users().keySet(), image);

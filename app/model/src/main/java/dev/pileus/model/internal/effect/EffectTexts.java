@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Words effects as lines and as a headline.
-final class EffectTexts {
+public final class EffectTexts {
 
     /// The most subjects that a line names; its grounds name them all.
     private static final int MOST_NAMED = 4;
@@ -29,7 +29,7 @@ final class EffectTexts {
 
     private EffectTexts() {}
 
-    static List<Briefing.Line> lines(List<Effect> effects) {
+    public static List<Briefing.Line> lines(List<Effect> effects) {
         var lines = new ArrayList<Briefing.Line>();
         for (var alike : grouped(effects, effect -> List.of(effect.kind(), statement(effect)))) {
             var causes = grouped(alike, Effect::cause);

@@ -164,7 +164,7 @@ public record MemberMaintenance(
                     .change(plan().member(), old -> old.withFailureDomain(domain));
         }
         long begun = System.nanoTime();
-        // Only an evacuation's own moves can be cancelled.
+
         var attempt = MaintenanceAttempt.run(context, forecast);
         if (!attempt.result().isDone()) {
             return outcome(attempt, true);

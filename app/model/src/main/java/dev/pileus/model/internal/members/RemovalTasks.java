@@ -22,7 +22,7 @@ import java.time.Duration;
 import java.util.List;
 
 /// The steps of a [RemovalPlan] that do not concern Ceph.
-final class RemovalTasks {
+public final class RemovalTasks {
     private RemovalTasks() {}
 
     record Carry(VolumeMove move, String target) implements ContextTask {
@@ -34,7 +34,7 @@ final class RemovalTasks {
         }
     }
 
-    record Evacuate(MaintenanceForecast<EvacuationPlan> forecast) implements ContextTask {
+    public record Evacuate(MaintenanceForecast<EvacuationPlan> forecast) implements ContextTask {
         @Override
         public void run(StepContext context) {
             var readBack = context.readBack();

@@ -6,10 +6,10 @@ import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.definitions.VolumeChange;
-import dev.pileus.model.internal.instances.copies.PoolMove;
 import dev.pileus.model.internal.planning.Need;
 import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.internal.server.InternalCapabilities;
+import dev.pileus.model.internal.ties.RootDisks;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.VolumeRequest;
@@ -68,7 +68,7 @@ public record LaterSnapshots(
     private static Entity.Volume root(Instance instance) {
         var member = instance.location().equals("none") ? "" : instance.location();
         return new Entity.Volume(
-                PoolMove.rootPool(instance), instance.project(), instance.name(), member);
+                RootDisks.pool(instance), instance.project(), instance.name(), member);
     }
 
     private boolean mayApply(ClusterImage image) {

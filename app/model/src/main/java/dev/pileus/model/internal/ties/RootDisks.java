@@ -16,10 +16,15 @@ public final class RootDisks {
                         .filter(image.capabilities()::isShared)
                         .map(StoragePool::name)
                         .toList();
-        return instance ->
-                !pools.isEmpty()
-                        && instance.expandedDevices().values().stream()
-                                .filter(disk -> "/".equals(disk.get("path")))
-                                .anyMatch(root -> pools.contains(root.getOrDefault("pool", "")));
+        return instance -> !pools.isEmpty() && pools.contains(pool(instance));
+    }
+
+    /// Returns the pool of an instance's root disk; empty if it has none.
+    public static String pool(Instance instance) {
+        return instance.expandedDevices().values().stream()
+                .filter(disk -> "/".equals(disk.get("path")))
+                .map(root -> root.getOrDefault("pool", ""))
+                .findFirst()
+                .orElse("");
     }
 }

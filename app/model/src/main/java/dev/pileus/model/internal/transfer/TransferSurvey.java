@@ -11,6 +11,7 @@ import dev.pileus.model.internal.backup.restore.ImportTarget;
 import dev.pileus.model.internal.backup.restore.KeyTranslation;
 import dev.pileus.model.internal.backup.restore.MemberUpload;
 import dev.pileus.model.internal.instances.copies.DeviceFilters;
+import dev.pileus.model.internal.maintenance.RsyncLosses;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.internal.stored.Stored;
@@ -25,7 +26,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -44,8 +44,6 @@ public record TransferSurvey(
         NetworkRules networkRules,
         MemberUpload upload,
         TransferOptions options) {
-    /// The drivers that send each other their own streams, which keep all that the files have.
-    private static final Set<String> STREAMING = Set.of("btrfs", "zfs", "ceph");
 
     static TransferSurvey read(
             ClusterConnection source,
@@ -236,7 +234,9 @@ public record TransferSurvey(
         var driver = target.image().definitions().pool(place().pool()).map(StoragePool::driver);
         return !instance().isVirtualMachine()
                 && new InternalCapabilities(source.server()).migratesWithRsync()
-                && driver.filter(STREAMING::contains).filter(source.driver()::equals).isEmpty();
+                && driver.filter(RsyncLosses.STREAMING::contains)
+                        .filter(source.driver()::equals)
+                        .isEmpty();
     }
 
     /// Returns the mode; `AUTO` stands for the first connection that the servers can make.

@@ -4,6 +4,8 @@ import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.internal.balance.moves.BalanceRequest.Move;
 import dev.pileus.model.internal.balance.moves.MoveForecast.Result;
+import dev.pileus.model.internal.effect.Affecting;
+import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.maintenance.Relocation;
 import dev.pileus.model.internal.maintenance.ReplicaReadiness;
 import dev.pileus.model.internal.planning.PlanFacts;
@@ -86,7 +88,13 @@ record BalancePlan(List<CheckedMove> moves, List<Remark> obstacles, List<Remark>
     /// @param awaited the earlier moves of replicas that must be ready before this one stops
     record CheckedMove(
             Move move, Step planned, boolean runs, boolean interrupts, List<Move> awaited)
-            implements ContextTask, Expecting, Stopping {
+            implements ContextTask, Expecting, Stopping, Affecting {
+
+        @Override
+        public List<Effect> effects(ClusterImage image) {
+            return ((Affecting) planned.task()).effects(image);
+        }
+
         @Override
         public Optional<ShutdownLimit> shutdown() {
             return Stopping.of(planned.task());

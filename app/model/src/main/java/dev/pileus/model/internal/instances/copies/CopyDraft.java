@@ -167,4 +167,8 @@ final class CopyDraft {
                         commands.of("start", started.name(), started.project()),
                         new OfflineTask.Start(started)));
     }
+
+    void affects(Effect effect) {
+        effects.add(effect);
+    }
 }

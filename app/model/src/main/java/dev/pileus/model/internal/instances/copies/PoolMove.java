@@ -6,11 +6,13 @@ import dev.pileus.client.Accepted;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.internal.backup.pause.PauseMark.Work;
 import dev.pileus.model.internal.backup.pause.StopMarks;
+import dev.pileus.model.internal.maintenance.RsyncLosses;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.state.Availability;
 import dev.pileus.model.internal.state.MeasuredUsage;
 import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.internal.stored.StoredObjects;
+import dev.pileus.model.internal.ties.RootDisks;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
@@ -30,16 +32,8 @@ public record PoolMove(String pool, MoveLosses losses) implements DiskOperation 
                 .filter(one -> one.status().equals(StoragePool.CREATED))
                 .filter(one -> !WITHOUT_ROOT_DISKS.contains(one.driver()))
                 .map(StoragePool::name)
-                .filter(name -> !name.equals(rootPool(instance)))
+                .filter(name -> !name.equals(RootDisks.pool(instance)))
                 .toList();
-    }
-
-    public static String rootPool(Instance instance) {
-        return instance.expandedDevices().values().stream()
-                .filter(DeviceFilters::isRoot)
-                .map(root -> root.getOrDefault("pool", ""))
-                .findFirst()
-                .orElse("");
     }
 
     public CopyPlan plan(InstanceKey instance, ClusterImage cluster, String remote) {
@@ -63,10 +57,11 @@ public record PoolMove(String pool, MoveLosses losses) implements DiskOperation 
                     pool);
             draft.requireInService(found.location());
             losses.addToPoolMove(draft, found);
+            RsyncLosses.toPool(cluster, found, pool).ifPresent(draft::affects);
             draft.whileStopped(found, this, command.line(), instance);
             draft.warnIf(
                     cluster.members().size() > 1
-                            && isShared(cluster, rootPool(found))
+                            && isShared(cluster, RootDisks.pool(found))
                             && !isShared(cluster, pool),
                     "copies.pool.local",
                     pool,
@@ -99,7 +94,7 @@ public record PoolMove(String pool, MoveLosses losses) implements DiskOperation 
 
     @Override
     public void check(ServerApi server, Instance now) {
-        if (rootPool(now).equals(pool)) {
+        if (RootDisks.pool(now).equals(pool)) {
             throw OfflineTask.changed(now);
         }
         losses.check(server, now);
@@ -108,7 +103,7 @@ public record PoolMove(String pool, MoveLosses losses) implements DiskOperation 
     @Override
     public List<Postcondition> postconditions(InstanceKey instance) {
         return List.of(
-                StoredObjects.instance(instance, one -> Map.of("pool", rootPool(one)))
+                StoredObjects.instance(instance, one -> Map.of("pool", RootDisks.pool(one)))
                         .has(Map.of("pool", pool)));
     }
 

@@ -1,0 +1,236 @@
+package dev.pileus.model.internal.briefing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.api.Instance;
+import dev.pileus.model.internal.balance.moves.BalanceRequest;
+import dev.pileus.model.internal.balance.moves.BalanceRequest.Move;
+import dev.pileus.model.internal.balance.moves.BalanceRequest.Reason;
+import dev.pileus.model.internal.effect.Briefing;
+import dev.pileus.model.internal.effect.Effect;
+import dev.pileus.model.internal.maintenance.RsyncLosses;
+import dev.pileus.model.internal.planning.PlanFacts;
+import dev.pileus.model.internal.state.ApartRules;
+import dev.pileus.model.internal.state.Observations;
+import dev.pileus.model.internal.ties.BridgeForwards;
+import dev.pileus.model.internal.ties.BridgeForwards.Bridge;
+import dev.pileus.model.internal.ties.BridgeForwards.Forward;
+import dev.pileus.model.internal.wiring.Requests;
+import dev.pileus.model.plan.EvacuationMode;
+import dev.pileus.model.plan.Guest;
+import dev.pileus.model.plan.RestoreMode;
+import dev.pileus.model.plan.Scene;
+import dev.pileus.model.plan.Software;
+import dev.pileus.model.request.InstanceRequest;
+import dev.pileus.model.request.MemberRequest;
+import dev.pileus.model.request.Plannable;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Language;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Tone;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MaintenanceEffectsTest {
+    private static final Messages ENGLISH = new Messages(Language.ENGLISH, Clock.systemUTC());
+    private static final Plannable EVACUATE =
+            new MemberRequest.Evacuate("m1", EvacuationMode.AUTOMATIC);
+    private static final Plannable MOVE =
+            new InstanceRequest.Move(List.of(new InstanceKey("default", "web")), "m2");
+    private static final String RSYNC = "web may lose hard links and ACLs";
+
+    private final Scene scene = cluster(Software.INCUS_NEWEST, "dir");
+
+    @Test
+    void tellsTheEvacuationOfTenContainersInNinetyWords() {
+        scene.add(bridged("web", 5))
+                .add(
+                        bridged("db", 6)
+                                .device(
+                                        "data",
+                                        "type=disk",
+                                        "path=/data",
+                                        "pool=local",
+                                        "source=data"));
+        IntStream.range(0, 8).forEach(number -> scene.add(bridged("app" + number, 10 + number)));
+
+        var briefing = brief(EVACUATE, scene);
+
+        var lines = lines(briefing);
+        assertThat(lines)
+                .contains(
+                        "db stays stopped Disk “data” is a local volume.",
+                        "192.0.2.10:80 stops answering The forward stays on m1.",
+                        "Neighbours on br may lose contact Bridges are per member.")
+                .anyMatch(line -> line.contains("Quorum"))
+                .noneMatch(line -> line.contains("Something"));
+        assertThat(lines).filteredOn(line -> line.endsWith("restart")).hasSize(1);
+        assertThat(briefing.tone()).isEqualTo(Tone.CAUTION);
+        var text = ENGLISH.text(briefing.headline()) + " " + String.join(" ", lines);
+        assertThat(text).contains("1 instance and 1 port go down.");
+        assertThat(text.split(" +")).as(text).hasSizeLessThanOrEqualTo(90);
+    }
+
+    @Test
+    void aForwardStaysDownUnlessARestoreFollows() {
+        scene.add(bridged("web", 5));
+
+        assertThat(line(EVACUATE, "192.0.2.10").kind()).contains(Effect.Kind.DOWN_UNTIL_RESTORE);
+        assertThat(line(MOVE, "192.0.2.10").kind()).contains(Effect.Kind.DOWN);
+        assertThat(line(new MemberRequest.Remove("m1"), "192.0.2.10").kind())
+                .contains(Effect.Kind.DOWN);
+    }
+
+    @Test
+    void namesThePortOfAProxy() {
+        scene.add(
+                guest("web")
+                        .device(
+                                "http",
+                                "type=proxy",
+                                "listen=tcp:0.0.0.0:8080",
+                                "connect=tcp:127.0.0.1:80"));
+
+        assertThat(line(MOVE, "0.0.0.0:8080 stops answering").grounds()).hasSize(1);
+    }
+
+    @Test
+    void anEphemeralInstanceIsLost() {
+        scene.add(guest("web").passing());
+
+        assertThat(brief(EVACUATE, scene).worst()).contains(Effect.Kind.DATA_LOST);
+        assertThat(lines(brief(EVACUATE, scene)))
+                .filteredOn(line -> line.contains("web"))
+                .hasSize(1);
+    }
+
+    @Test
+    void aFailedStartIsOneLineWithItsCause() {
+        scene.add(guest("web").with("security.protection.start", "true"));
+
+        var line = line(EVACUATE, "web stays stopped");
+
+        assertThat(line.kind()).contains(Effect.Kind.DOWN);
+        assertThat(ENGLISH.text(line.remark().detail())).contains("security.protection.start");
+        assertThat(line.remedy()).isEmpty();
+    }
+
+    @Test
+    void offersAMoveOnlyToAnInstanceThatCanLeave() {
+        scene.add(guest("web").with(Instance.EVACUATE, "stop"))
+                .add(guest("db").device("gpu", "type=gpu"));
+
+        assertThat(line(EVACUATE, "web stays").remedy().map(Effect.Remedy::request))
+                .contains(Requests.of(MOVE));
+        assertThat(line(EVACUATE, "db stays").remedy()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"stop, DOWN_UNTIL_RESTORE", "migrate, RESTARTS"})
+    void aServiceIsDownAsLongAsItsReplicas(String action, Effect.Kind kind) {
+        scene.add(guest("web").with(Instance.EVACUATE, action).with(ApartRules.KEY, "shop"));
+
+        assertThat(line(EVACUATE, "The service shop is").kind()).contains(kind);
+    }
+
+    @Test
+    void saysThatTheDatabaseNeedsTheMember() {
+        scene.status("Offline", "m3");
+
+        assertThat(ENGLISH.text(line(EVACUATE, "The database has less margin").remark().detail()))
+                .contains("m1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "INCUS_NEWEST, dir, true",
+        "LXD_5_0, lvm, true",
+        "INCUS_NEWEST, zfs, false",
+        "INCUS_NEWEST, btrfs, false",
+        "INCUS_NEWEST, ceph, false",
+        "PILEUS, dir, false"
+    })
+    void warnsOfRsyncInEveryPlanThatMovesAContainer(
+            Software software, String driver, boolean warns) {
+        var home = cluster(software, driver).add(guest("web")).add(guest("machine").vm());
+        var away =
+                cluster(software, driver)
+                        .status("Evacuated", "m1")
+                        .add(guest("web").on("m2").with(Instance.EVACUATE_ORIGIN, "m1"));
+        var move = new Move(new InstanceKey("default", "web"), "m1", "m2", false, Reason.MEMORY);
+
+        var briefings =
+                List.of(
+                        brief(EVACUATE, home),
+                        brief(MOVE, home),
+                        brief(new MemberRequest.Remove("m1"), home),
+                        brief(Requests.plannable(new BalanceRequest(List.of(move))), home),
+                        brief(new MemberRequest.Restore("m1", RestoreMode.EVERYTHING, ""), away));
+
+        assertThat(briefings)
+                .extracting(briefing -> lines(briefing).contains(RSYNC))
+                .containsOnly(warns);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"zfs, false", "btrfs, true", "dir, true"})
+    void aMoveToAPoolOfAnotherDriverUsesRsync(String driver, boolean warns) {
+        var image =
+                cluster(Software.INCUS_NEWEST, "zfs")
+                        .pool("other", driver)
+                        .add(guest("web"))
+                        .image();
+
+        assertThat(RsyncLosses.toPool(image, image.instances().getFirst(), "other").isPresent())
+                .isEqualTo(warns);
+    }
+
+    private Briefing.Line line(Plannable request, String beginning) {
+        var briefing = brief(request, scene);
+        var found =
+                briefing.lines().stream()
+                        .filter(line ->
+                                ENGLISH.text(line.remark().headline()).startsWith(beginning))
+                        .toList();
+        assertThat(found).as("%s", lines(briefing)).hasSize(1);
+        return found.getFirst();
+    }
+
+    private static List<String> lines(Briefing briefing) {
+        return briefing.lines().stream()
+                .map(line -> ENGLISH.text(line.remark().sentences()))
+                .toList();
+    }
+
+    private static Briefing brief(Plannable request, Scene cluster) {
+        var forward = new Forward("m1", "192.0.2.10", "80/tcp", "10.0.0.5");
+        var bridge = new Bridge(List.of(forward), Map.of(), false);
+        var image = Observations.add(cluster.image(), new BridgeForwards(Map.of("br", bridge)));
+        var plan = Requests.reviewed(request, PlanFacts.of(image, ""));
+        return PlanBriefings.of(plan, plan.sheet(ENGLISH), image, ENGLISH);
+    }
+
+    private static Scene cluster(Software software, String driver) {
+        var cluster =
+                Scene.of(software, "m1", "m2", "m3")
+                        .extension("network_forward")
+                        .pool("local", driver)
+                        .network("br", "bridge");
+        Stream.of("m1", "m2", "m3").forEach(name -> cluster.uses(name, 1, 1));
+        return cluster;
+    }
+
+    private static Guest guest(String name) {
+        return Guest.running(name).device("root", "type=disk", "path=/", "pool=local");
+    }
+
+    private static Guest bridged(String name, int host) {
+        return guest(name).device("eth0", "type=nic", "network=br", "ipv4.address=10.0.0." + host);
+    }
+}
