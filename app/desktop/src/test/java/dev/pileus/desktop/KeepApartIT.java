@@ -121,7 +121,7 @@ class KeepApartIT {
         try (var window = LiveConsole.on(cluster, settings, KeepApartIT::hasFigures)) {
             window.click("#map-balance");
             window.awaitShown("the proposal", () -> FxThread.ask(() -> review(window)));
-            window.awaitSaid("No other replica of db is known to be ready");
+            window.awaitSaid("The service db may be interrupted");
             window.photograph("balance-plan");
             window.click("#plan-run");
             window.awaitNotice("1 instance has moved");

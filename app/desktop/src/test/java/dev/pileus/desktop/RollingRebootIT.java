@@ -55,7 +55,7 @@ class RollingRebootIT {
             window.awaitSaid("The database would lose its quorum.");
             window.photograph("reboot-next-member");
             window.act("member.evacuate", NEXT);
-            window.awaitSaid("if m2 goes down afterwards, the database will stop");
+            window.awaitSaid("If m2 goes down afterwards, the database will stop");
             window.photograph("reboot-next-plan");
             window.click("#plan-cancel");
 

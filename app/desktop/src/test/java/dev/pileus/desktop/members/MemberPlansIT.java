@@ -111,8 +111,8 @@ class MemberPlansIT {
                 new MaintenancePlan(
                         EvacuationPlan.of(faulty, "node3", EvacuationMode.AUTOMATIC), COMMANDS));
         window.photograph("plan-start-risks");
-        assertThat(window.says("db will not start on node1.")).isTrue();
-        assertThat(window.says("db may not run on node1.")).isTrue();
+        assertThat(window.says("db stays stopped")).isTrue();
+        assertThat(window.says("db may stay stopped")).isTrue();
     }
 
     @Test
