@@ -231,18 +231,9 @@ final class ClusterWiring {
                 client,
                 join(
                         List.of(
-                                base.operations::forgetEarlier,
+                                peers.database().withoutSwitch(base.operations::forgetEarlier),
                                 () -> gate.whenOpen(ignored::reconcile),
-                                () ->
-                                        members.announce(
-                                                peers.here().id(),
-                                                release.version(),
-                                                architecture()),
-                                () ->
-                                        members.announceAddress(
-                                                peers.here().id(),
-                                                base.memberSettings.value(
-                                                        "cluster.https_address"))),
+                                peers.database().withoutSwitch(this::announce)),
                         each(
                                 join(
                                         storage.startupTasks(),
@@ -265,6 +256,12 @@ final class ClusterWiring {
                                         chore.run();
                                     }
                                 })));
+    }
+
+    private void announce() {
+        members.announce(peers.here().id(), release.version(), architecture());
+        members.announceAddress(
+                peers.here().id(), base.memberSettings.value("cluster.https_address"));
     }
 
     /// Wraps each task so that running it passes the task to `runner`, which decides when it runs.

@@ -56,7 +56,8 @@ public final class ClusterPeers implements AutoCloseable {
         this.here = new OwnMember(local, database);
         this.http = new MemberHttp(tls);
         this.changes = new MemberTableWatch(database, Duration.ofSeconds(3));
-        this.bookkeeping = CoalescingTask.start("member-book", this::refreshAddresses);
+        this.bookkeeping =
+                CoalescingTask.start("member-book", database.withoutSwitch(this::refreshAddresses));
     }
 
     /// Recovers from a join or leave that a daemon exit interrupted, as shown by the set-aside

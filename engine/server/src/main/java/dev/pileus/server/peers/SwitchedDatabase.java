@@ -45,10 +45,24 @@ public final class SwitchedDatabase implements Database {
             current = open.get();
             listeners.replaceAll((listener, old) -> current.watch(listener));
             leadership.forEach(listener -> follow(current, listener));
+            // Invalidates the caches, such as this member's id, before any waiting call goes on.
+            listeners.keySet().forEach(TableListener::changed);
         } finally {
             exchange.writeLock().unlock();
         }
-        listeners.keySet().forEach(TableListener::changed);
+    }
+
+    /// Wraps a task so that [#change] waits for its end. Otherwise the task could apply what it
+    /// read before a join to the cluster, where a standalone server's id is that of the first
+    /// member.
+    ///
+    /// @param task must not wait for another thread that uses this database
+    public Runnable withoutSwitch(Runnable task) {
+        return () ->
+                using(() -> {
+                    task.run();
+                    return task;
+                });
     }
 
     /// Registers a listener for possible changes of the leader or a role; it must not block.
