@@ -94,14 +94,15 @@ final class JoinProcedure {
                     peers.book().renew(holders);
                     return databases.join(place.id(), place.group());
                 });
-        peers.here().changed();
+        // Reads the latest state, since the replica that answers may still lack the reservation.
         var known =
                 peers.database()
-                        .read(reader ->
+                        .readLatest(reader ->
                                 reader.select("SELECT name FROM nodes WHERE id = ?", place.id()));
         if (known.isEmpty()) {
             throw new DatabaseException("the cluster's database does not know this server");
         }
+        peers.here().changed();
     }
 
     private List<MemberConfigKey> prepare() {
