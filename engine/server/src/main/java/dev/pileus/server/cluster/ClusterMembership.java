@@ -138,7 +138,7 @@ public final class ClusterMembership {
                         release.version().apiExtensions(),
                         architecture,
                         join.memberConfig());
-        new JoinProcedure(peers, endpoints, joins, hooks, join, request).run();
+        JoinFailures.explain(new JoinProcedure(peers, endpoints, joins, hooks, join, request)::run);
         liveness.told(Map.of());
         RoleRequest.awaitRole(peers, client);
         events.publish(
