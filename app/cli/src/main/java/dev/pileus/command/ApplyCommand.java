@@ -113,7 +113,7 @@ final class ApplyCommand extends ConsoleCommand {
             ClusterImage image,
             ConnectedCluster cluster,
             Invocation invocation) {
-        PlanText.lines(plan, image, invocation.messages()).forEach(invocation::println);
+        PlanText.lines(plan, image, invocation).forEach(invocation::println);
         invocation.println("");
         var runner = PlanRunner.of(cluster.connection());
         refuse(runner.refusals(plan, Consent.to(plan).onProduction()), REFUSED);

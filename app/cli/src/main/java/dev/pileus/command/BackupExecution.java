@@ -63,8 +63,7 @@ record BackupExecution(Invocation invocation, BackupRequest request) {
     }
 
     private void review(PlannedChange plan, ConnectedCluster cluster) {
-        var messages = invocation.messages();
-        PlanText.lines(plan.sheet(messages), messages).forEach(invocation::println);
+        PlanText.lines(plan, ClusterImage.nothing(), invocation).forEach(invocation::println);
         var refusals =
                 PlanRunner.of(cluster.connection()).refusals(plan, Consent.to(plan).onProduction());
         if (!refusals.isEmpty()) {

@@ -30,6 +30,13 @@ public abstract class ConsoleCommand {
     private @Nullable Language language;
 
     @Option(
+            names = "--details",
+            order = 899,
+            description =
+                    "in a terminal, also print the reasons, steps and commands of plans and verdicts")
+    boolean details;
+
+    @Option(
             names = {"-h", "--help"},
             usageHelp = true,
             order = 901,
@@ -53,7 +60,9 @@ public abstract class ConsoleCommand {
     final int execute(CommandEnvironment environment) {
         var invocation =
                 new Invocation(
-                        environment, Objects.requireNonNullElse(language, environment.language()));
+                        environment,
+                        Objects.requireNonNullElse(language, environment.language()),
+                        details);
         try {
             return run(invocation);
         } catch (CommandFailure failure) {

@@ -21,8 +21,10 @@ public final class Invocation {
 
     private final CommandEnvironment environment;
     private final Messages messages;
+    private final boolean details;
 
-    Invocation(CommandEnvironment environment, Language language) {
+    Invocation(CommandEnvironment environment, Language language, boolean details) {
+        this.details = details;
         this.environment = environment;
         this.messages = new Messages(language, environment.clock());
     }
@@ -68,6 +70,11 @@ public final class Invocation {
     public void warn(Phrase text) {
         environment.err().println("pileus: " + Printable.lines(messages.text(text)));
         environment.err().flush();
+    }
+
+    /// Returns whether reasons, steps and commands are printed. A pipe or a log always gets them.
+    boolean showsDetails() {
+        return details || !environment.outIsTerminal();
     }
 
     /// Returns whether a user at a terminal can answer questions.

@@ -38,7 +38,7 @@ final class PlanOutput {
         var plan = Planner.plan(request, facts);
         boolean piped = isPiped();
         if (!piped) {
-            PlanText.lines(plan, image, invocation.messages()).forEach(invocation::println);
+            PlanText.lines(plan, image, invocation).forEach(invocation::println);
         }
         if (!plan.obstacles().isEmpty() || plan.isEmpty()) {
             var why =

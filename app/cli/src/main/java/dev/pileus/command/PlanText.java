@@ -2,8 +2,7 @@ package dev.pileus.command;
 
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.internal.backup.job.BackupAge;
-import dev.pileus.model.internal.text.ShownRemarks;
+import dev.pileus.model.internal.briefing.PlanBriefings;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Remark;
@@ -16,32 +15,27 @@ import java.util.stream.Stream;
 final class PlanText {
     private PlanText() {}
 
-    /// Formats a plan, with the age of the backup of what it destroys.
-    static List<String> lines(PlannedChange plan, ClusterImage image, Messages messages) {
-        return lines(
-                plan.sheet(messages),
-                BackupAge.of(plan, image, messages.moments().now()),
-                messages);
-    }
-
-    static List<String> lines(PlanSheet sheet, Messages messages) {
-        return lines(sheet, List.of(), messages);
-    }
-
-    private static List<String> lines(PlanSheet sheet, List<Remark> backups, Messages messages) {
-        var commands =
-                sheet.commands().isEmpty()
-                        ? ""
-                        : messages.text("plan.commands") + "\n" + sheet.commands();
-        var paragraphs =
-                List.of(
-                        List.of(sheet.title(), sheet.subtitle()),
-                        remarks(ShownRemarks.of(sheet.verdicts(), messages), messages),
-                        sheet.rows().isEmpty() ? List.of(sheet.nothing()) : table(sheet),
-                        List.of(sheet.after()),
-                        remarks(ShownRemarks.of(sheet.remarks(), messages), messages),
-                        remarks(backups, messages),
-                        List.of(commands));
+    /// Formats a plan, its worst effect first.
+    static List<String> lines(PlannedChange plan, ClusterImage image, Invocation invocation) {
+        var messages = invocation.messages();
+        var sheet = plan.sheet(messages);
+        var briefing = PlanBriefings.of(plan, sheet, image, messages);
+        var paragraphs = new ArrayList<List<String>>();
+        paragraphs.add(List.of(sheet.title(), messages.text(briefing.headline())));
+        paragraphs.add(BriefingText.lines(briefing, invocation));
+        if (invocation.showsDetails() || !briefing.foldsSteps()) {
+            paragraphs.add(List.of(sheet.subtitle()));
+            paragraphs.add(sheet.rows().isEmpty() ? List.of(sheet.nothing()) : table(sheet));
+        }
+        if (invocation.showsDetails()) {
+            paragraphs.add(List.of(sheet.after()));
+            paragraphs.add(remarks(briefing.notes(), messages));
+            if (!sheet.commands().isEmpty()) {
+                paragraphs.add(List.of(messages.text("plan.commands"), sheet.commands()));
+            }
+        } else {
+            paragraphs.add(List.of(messages.text("command.details")));
+        }
         var lines = new ArrayList<String>();
         for (var paragraph : paragraphs) {
             var filled = paragraph.stream().filter(line -> !line.isEmpty()).toList();
@@ -53,23 +47,8 @@ final class PlanText {
         return lines;
     }
 
-    /// Formats a plan's remarks, labeling dangers and cautions with a word where the GUI uses a
-    /// colour.
     static List<String> remarks(List<Remark> remarks, Messages messages) {
-        return remarks.stream()
-                .map(remark -> {
-                    var text =
-                            (messages.text(remark.headline())
-                                            + "\n"
-                                            + messages.text(remark.detail()))
-                                    .strip();
-                    return switch (remark.tone()) {
-                        case DANGER -> messages.text("command.tone.danger", text);
-                        case CAUTION -> messages.text("command.tone.caution", text);
-                        case NEUTRAL, ACCENT, OK -> text;
-                    };
-                })
-                .toList();
+        return remarks.stream().map(remark -> BriefingText.remark(remark, messages)).toList();
     }
 
     private static List<String> table(PlanSheet sheet) {

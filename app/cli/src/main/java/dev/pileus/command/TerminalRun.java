@@ -4,7 +4,7 @@ import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.internal.briefing.ResultBriefings;
 import dev.pileus.model.internal.readback.ResultReport;
 import dev.pileus.model.internal.steps.PlanRuns;
 import dev.pileus.model.internal.steps.RunResult;
@@ -91,7 +91,7 @@ final class TerminalRun implements PlannedChange.Progress {
         Runtime.getRuntime().addShutdownHook(hook);
         try {
             var result = PlanRuns.run(runner, plan, consent, this);
-            end(result.outcome());
+            end(result);
             return result;
         } finally {
             try {
@@ -111,11 +111,12 @@ final class TerminalRun implements PlannedChange.Progress {
                 });
     }
 
-    private synchronized void end(Outcome outcome) {
+    private synchronized void end(RunResult result) {
         progressLine.clear();
-        outcome.states().forEach(this::tell);
-        PlanText.remarks(outcome.remarks().stream().distinct().toList(), invocation.messages())
-                .forEach(invocation::println);
+        ResultBriefings.states(result).forEach(this::tell);
+        var briefing = ResultBriefings.of(result, ClusterImage.nothing());
+        invocation.println(BriefingText.remark(briefing.head(), invocation.messages()));
+        BriefingText.lines(briefing, invocation).forEach(invocation::println);
         finished.countDown();
     }
 

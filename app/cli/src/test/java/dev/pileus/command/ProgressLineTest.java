@@ -47,7 +47,7 @@ class ProgressLineTest {
                         keyboard.isPresent(),
                         keyboard,
                         _ -> {});
-        var line = new ProgressLine(new Invocation(environment, Language.ENGLISH));
+        var line = new ProgressLine(new Invocation(environment, Language.ENGLISH, false));
         while (now.incrementAndGet() <= seconds) {
             line.show(Phrase.verbatim("step " + now), -1);
         }

@@ -102,7 +102,7 @@ class BackupAgeIT {
                                     new Entity.Instance("default", "db"))));
             window.awaitSaid("Last backup of web: 3 days ago");
             window.awaitSaid("No backup known on this computer holds db.");
-            window.assertNothingCut("#backups");
+            window.assertNothingCut("#plan-effects");
             window.photographInAllLooks("backup-age");
             assertNamesWhatIsDestroyed(window.image());
         }

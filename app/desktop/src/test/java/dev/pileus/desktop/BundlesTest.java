@@ -122,6 +122,8 @@ class BundlesTest {
         var unused =
                 english.keySet().stream()
                         .filter(key -> !used.contains(key))
+                        // the statement of an effect that is not certain
+                        .filter(key -> !used.contains(key.replaceFirst("\\.may$", "")))
                         .filter(key -> beginnings.stream().noneMatch(key::startsWith))
                         .toList();
         assertThat(unused).isEmpty();

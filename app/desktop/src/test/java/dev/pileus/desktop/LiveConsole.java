@@ -103,6 +103,8 @@ final class LiveConsole extends TestWindow {
         Desktop.act(() -> console.open(console.createWindow(stage()), Optional.empty()));
         // tests cancel work there, and read several notices at once
         Desktop.act(() -> console.shell().activityOpen().set(true));
+        // tests read the steps and reasons of plans too
+        Desktop.act(() -> console.shell().detailsOpen().set(true));
     }
 
     /// Shows the cluster behind a unix socket and waits until all of it was read.
@@ -242,12 +244,15 @@ final class LiveConsole extends TestWindow {
     /// An engine that does not answer has no name.
     @Override
     public void photograph(String name) {
+        Desktop.act(() -> console.shell().detailsOpen().set(false));
         var product = image().server().product();
         if (product == Product.PILEUS || product == Product.UNKNOWN) {
             photographInAllLooks(name);
         } else {
             Desktop.photograph(scene(), name);
         }
+        Desktop.act(() -> console.shell().detailsOpen().set(true));
+        Desktop.settle();
     }
 
     /// For pages that our own engine does not have.

@@ -3,7 +3,13 @@ package dev.pileus.desktop.cluster;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +20,8 @@ public final class ShownCluster {
     private final ReadOnlyObjectWrapper<ClusterImage> image =
             new ReadOnlyObjectWrapper<>(ClusterImage.nothing());
     private final AtomicReference<@Nullable ClusterImage> next = new AtomicReference<>();
+    private final ReadOnlyObjectWrapper<Set<InstanceKey>> failed =
+            new ReadOnlyObjectWrapper<>(Set.of());
     private final ShownHosts hosts = new ShownHosts(image.getReadOnlyProperty());
     private final InstanceStates states =
             new InstanceStates(image.getReadOnlyProperty(), hosts::want);
@@ -22,6 +30,18 @@ public final class ShownCluster {
     /// [ClusterImage#nothing()] until the first update arrives.
     public ReadOnlyObjectProperty<ClusterImage> image() {
         return image.getReadOnlyProperty();
+    }
+
+    /// Returns the instances that a plan has found down although they should run. An instance
+    /// leaves the set once it is seen to start, or is gone.
+    public ReadOnlyObjectProperty<Set<InstanceKey>> failed() {
+        return failed.getReadOnlyProperty();
+    }
+
+    public void addFailed(List<InstanceKey> instances) {
+        failed.set(
+                Stream.concat(failed.get().stream(), instances.stream())
+                        .collect(Collectors.toSet()));
     }
 
     public InstanceStates states() {
@@ -52,13 +72,21 @@ public final class ShownCluster {
         synchronized (this) {
             next.set(null);
         }
+        failed.set(Set.of());
         image.set(ClusterImage.nothing());
     }
 
     private void showNewest() {
         var newest = next.getAndSet(null);
         if (newest != null) {
+            var still = new HashSet<>(failed.get());
+            still.removeIf(key -> isDown(key, image.get()) && !isDown(key, newest));
             image.set(newest);
+            failed.set(still);
         }
+    }
+
+    private static boolean isDown(InstanceKey key, ClusterImage state) {
+        return state.instance(key).filter(instance -> !instance.isUp()).isPresent();
     }
 }

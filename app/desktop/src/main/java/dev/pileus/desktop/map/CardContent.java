@@ -7,6 +7,7 @@ import dev.pileus.model.internal.status.MemberStanding;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.MemberImage.MemberLoad;
 import dev.pileus.model.store.Reachability;
@@ -22,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -82,10 +84,22 @@ record CardContent(
 
     /// Returns this card with instances from the recorded history.
     CardContent with(Collection<RecordedInstance> instances) {
-        var recorded = sorted(instances.stream().map(one -> InstanceDot.of(one, answers())));
+        return withDots(sorted(instances.stream().map(one -> InstanceDot.of(one, answers()))));
+    }
+
+    /// Returns this card with the instances marked that should run but do not.
+    CardContent marking(Set<InstanceKey> failed) {
+        return failed.isEmpty()
+                ? this
+                : withDots(
+                        new LazyList<>(
+                                () -> sorted(dots.stream().map(dot -> dot.markedIfIn(failed)))));
+    }
+
+    private CardContent withDots(List<InstanceDot> others) {
         return new CardContent(
-                member, address, condition, status, message, presence, badges, home, groups,
-                recorded, load, needed);
+                member, address, condition, status, message, presence, badges, home, groups, others,
+                load, needed);
     }
 
     private static List<InstanceDot> sorted(Stream<InstanceDot> dots) {

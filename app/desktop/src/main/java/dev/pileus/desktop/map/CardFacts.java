@@ -1,6 +1,7 @@
 package dev.pileus.desktop.map;
 
 import dev.pileus.api.Instance;
+import dev.pileus.api.StatusCode;
 import dev.pileus.desktop.cluster.InstanceAddresses;
 import dev.pileus.model.internal.state.ApartRules;
 import dev.pileus.model.internal.state.InstanceMemory;
@@ -189,6 +190,9 @@ final class CardFacts {
     }
 
     private String note(Instance instance, InstanceDot dot) {
+        if (dot.tone() == InstanceDot.Tone.FAULTY && instance.statusCode() == StatusCode.STOPPED) {
+            return messages.text("map.row.failed");
+        }
         if (dot.tone() != InstanceDot.Tone.RUNNING) {
             return dot.tone() == InstanceDot.Tone.UNKNOWN
                     ? messages.text("status.instance.unknown")

@@ -4,6 +4,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.timeline.RecordedInstance;
+import java.util.Set;
 
 /// An instance, shown as a coloured dot on its member's card in the cluster map.
 ///
@@ -48,6 +49,13 @@ record InstanceDot(String project, String name, String status, Tone tone) {
     /// Returns whether the instance is known to run, so that a failure of its member stops it.
     boolean isUp() {
         return tone == Tone.RUNNING || tone == Tone.BUSY || tone == Tone.FROZEN;
+    }
+
+    /// Returns this dot in red if its instance is stopped although it should run.
+    InstanceDot markedIfIn(Set<InstanceKey> failed) {
+        return tone == Tone.STOPPED && failed.contains(key())
+                ? new InstanceDot(project, name, status, Tone.FAULTY)
+                : this;
     }
 
     InstanceKey key() {

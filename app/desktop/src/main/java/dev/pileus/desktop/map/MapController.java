@@ -61,6 +61,7 @@ public final class MapController {
     private final MapFooter footer;
     private final RaftPanel raft;
     private final MapSelection selection;
+    private Set<InstanceKey> failed = Set.of();
     private ClusterImage shown = ClusterImage.nothing();
     private Optional<PastMap> past = Optional.empty();
     private @Nullable PastLabels pastLabels;
@@ -229,6 +230,14 @@ public final class MapController {
         refresh();
     }
 
+    /// Marks the instances that should run but do not.
+    void markFailed(Set<InstanceKey> instances) {
+        if (!failed.equals(instances)) {
+            failed = instances;
+            show(shown);
+        }
+    }
+
     /// Updates the map from a new cluster state. Cheap when nothing visible has changed.
     public void show(ClusterImage image) {
         shown = image;
@@ -236,6 +245,7 @@ public final class MapController {
             return;
         }
         cards = CardContent.allOf(image);
+        cards.replaceAll((_, card) -> card.marking(failed));
         facts = new CardFacts(image, moves, texts);
         impacts = FailureMarks.ofDomains(image);
         expected = ExpectedMember.of(image);

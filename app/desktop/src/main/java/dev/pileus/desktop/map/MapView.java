@@ -159,6 +159,7 @@ public final class MapView implements Content {
                         map.show(polled);
                     }
                 });
+        lifetime.follow(cluster.failed(), map::markFailed);
         balance.ifPresent(preview -> {
             var bar = new BalanceBar(preview, messages, lifetime);
             map.addBar(bar);

@@ -6,12 +6,15 @@ import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.theme.Screens;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.FollowUp;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.Optional;
 import java.util.function.Consumer;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 
@@ -84,6 +87,22 @@ final class PlanDialog implements Content, PlanDialogHost {
     public void follow(FollowUp next) {
         close();
         service.follow(job, execution.orElseThrow(), next);
+    }
+
+    @Override
+    public void propose(PlanRequest remedy) {
+        service.propose(remedy);
+    }
+
+    @Override
+    public void showLog(Subject instance) {
+        close();
+        shell.actions().run("instance.log", instance);
+    }
+
+    @Override
+    public BooleanProperty detailsOpen() {
+        return shell.detailsOpen();
     }
 
     @Override

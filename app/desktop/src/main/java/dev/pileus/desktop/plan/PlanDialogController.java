@@ -10,19 +10,22 @@ import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlanSheet.State;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.FollowUp;
-import dev.pileus.model.internal.backup.job.BackupAge;
 import dev.pileus.model.internal.backup.job.BackupWatch;
+import dev.pileus.model.internal.briefing.PlanBriefings;
+import dev.pileus.model.internal.briefing.ResultBriefings;
+import dev.pileus.model.internal.effect.Briefing;
 import dev.pileus.model.internal.expected.Recheck;
-import dev.pileus.model.internal.text.ShownRemarks;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
@@ -44,8 +47,6 @@ import org.slf4j.LoggerFactory;
 
 /// The dialog that shows a change before it runs or, when reopened, its progress and outcome.
 final class PlanDialogController {
-    /// The maximum number of commands shown; the table still has a row for every step.
-    private static final int MOST_LINES = 50;
 
     private static final Logger LOG = LoggerFactory.getLogger(PlanDialogController.class);
 
@@ -58,27 +59,27 @@ final class PlanDialogController {
     private final OptionPlanner planner;
     private final BooleanProperty possible = new SimpleBooleanProperty();
     private @Nullable PlannedChange shown;
+    private @Nullable PlanSheet sheet;
     private boolean nothingLeft;
-    private String allCommands = "";
+    private boolean stepsFold;
+    private List<?> detailed = List.of();
 
     @FXML private VBox root;
     @FXML private ScrollPane scroll;
     @FXML private VBox head;
     @FXML private Label title;
     @FXML private Label subtitle;
-    @FXML private VBox verdicts;
+    @FXML private VBox effects;
+    @FXML private Label retryTitle;
+    @FXML private Button unfold;
+    @FXML private VBox steps;
     @FXML private TableView<PlanSheet.Row> table;
     @FXML private TableColumn<PlanSheet.Row, PlanSheet.Row> subject;
     @FXML private TableColumn<PlanSheet.Row, PlanSheet.Row> action;
     @FXML private TableColumn<PlanSheet.Row, PlanSheet.Row> place;
     @FXML private TableColumn<PlanSheet.Row, PlanSheet.Row> meanwhile;
     @FXML private TableColumn<PlanSheet.Row, PlanSheet.Row> why;
-    @FXML private Label after;
-    @FXML private VBox remarks;
-    @FXML private VBox backups;
-    @FXML private VBox commandArea;
-    @FXML private Label commands;
-    @FXML private Button copy;
+    @FXML private VBox details;
     @FXML private HBox modeRow;
     @FXML private ComboBox<PlanOption> modes;
     @FXML private CheckBox acknowledgement;
@@ -86,12 +87,15 @@ final class PlanDialogController {
     @FXML private Label progressText;
     @FXML private ProgressBar progress;
     @FXML private VBox outcome;
+    @FXML private HBox followUps;
     @FXML private VBox saved;
     @FXML private Button save;
     @FXML private Button cancel;
     @FXML private Button run;
 
     private PlanTable rows;
+    private BriefingPane forecast;
+    private BriefingPane findings;
 
     /// Creates the controller of the plan dialog.
     ///
@@ -123,6 +127,9 @@ final class PlanDialogController {
                         messages.language());
         new PlanKeys(root, scroll, table).install();
         DialogScroll.fit(scroll);
+        forecast = new BriefingPane(effects, messages, host.detailsOpen(), this::remedy);
+        findings = new BriefingPane(outcome, messages, host.detailsOpen(), this::remedyAndLog);
+        lifetime.follow(host.detailsOpen(), _ -> fold());
         host.covered()
                 .flatMap(form -> form.stepsAtReview(messages))
                 .ifPresent(steps -> head.getChildren().add(1, steps));
@@ -185,16 +192,7 @@ final class PlanDialogController {
     private void showThatItIsPlanned() {
         title.setText(messages.text("plan.computing"));
         run.setText("…");
-        List.of(
-                        subtitle,
-                        verdicts,
-                        table,
-                        after,
-                        remarks,
-                        backups,
-                        commandArea,
-                        acknowledgement,
-                        saved)
+        List.of(effects, unfold, steps, details, acknowledgement, saved)
                 .forEach(node -> Widgets.show(node, false));
     }
 
@@ -225,31 +223,23 @@ final class PlanDialogController {
             showThatNothingIsLeft();
             return;
         }
-        showBackups(change);
-        if (change.equals(shown) && !nothingLeft) {
+        if (shown == null && change.isDestructive()) {
+            BackupWatch.refreshAll();
+        }
+        if (sheet != null && change.equals(shown) && !nothingLeft) {
+            showBriefing(change, sheet);
             return;
         }
         nothingLeft = false;
         shown = change;
         Widgets.show(saved, false);
         host.shown(change);
-        var sheet = change.sheet(messages);
+        sheet = change.sheet(messages);
         title.setText(sheet.title());
         subtitle.setText(sheet.subtitle());
         Widgets.show(subtitle, !sheet.subtitle().isEmpty());
-        verdicts.getChildren().setAll(drawn(sheet.verdicts()));
-        Widgets.show(verdicts, !sheet.verdicts().isEmpty());
-        Widgets.show(table, true);
         rows.show(sheet);
-        after.setText(sheet.after());
-        Widgets.show(after, !sheet.after().isEmpty());
-        remarks.getChildren().setAll(drawn(sheet.remarks()));
-        Widgets.show(remarks, !sheet.remarks().isEmpty());
-        allCommands = sheet.commands();
-        commands.setText(
-                messages.text(Phrase.firstOf(allCommands.lines().toList(), MOST_LINES, "\n")));
-        Widgets.show(commandArea, !sheet.commands().isEmpty());
-        copy.setText(messages.text("plan.copy"));
+        showBriefing(change, sheet);
         showApproval(
                 host.productionQuestion()
                         .map(messages::text)
@@ -257,13 +247,55 @@ final class PlanDialogController {
                         .orElse(sheet.approval()));
     }
 
-    private void showBackups(PlannedChange change) {
-        if (shown == null && change.isDestructive()) {
-            BackupWatch.refreshAll();
+    /// Shows the effects for as long as the plan can be run, or run again.
+    private void showBriefing(PlannedChange change, PlanSheet planned) {
+        boolean failed =
+                execution
+                        .flatMap(begun -> begun.status().get().result())
+                        .filter(result -> !result.outcome().isDone() && !Recheck.suits(result))
+                        .isPresent();
+        var briefing =
+                execution.isEmpty() || failed
+                        ? PlanBriefings.of(change, planned, cluster.getValue(), messages)
+                        : PlanBriefings.ofBegun(planned, messages);
+        forecast.show(briefing);
+        Widgets.show(retryTitle, failed && effects.isVisible());
+        var content = List.of(planned.after(), planned.commands(), briefing.notes());
+        if (!content.equals(detailed)) {
+            detailed = content;
+            details.getChildren().setAll(PlanDetails.of(planned, briefing.notes(), messages));
         }
-        var ages = BackupAge.of(change, cluster.getValue(), messages.moments().now());
-        backups.getChildren().setAll(drawn(ages));
-        Widgets.show(backups, !ages.isEmpty());
+        stepsFold = execution.isEmpty() && briefing.foldsSteps();
+        fold();
+    }
+
+    private void fold() {
+        boolean open = host.detailsOpen().get();
+        unfold.setText(messages.text(open ? "plan.details.hide" : "plan.details"));
+        Widgets.show(unfold, shown != null && (stepsFold || !details.getChildren().isEmpty()));
+        Widgets.show(steps, shown != null && (open || !stepsFold));
+        Widgets.show(details, shown != null && open);
+    }
+
+    private List<Button> remedy(Briefing.Line line) {
+        return line.remedy().stream()
+                .map(remedy ->
+                        Widgets.link(
+                                "effect-remedy",
+                                messages.text(remedy.title()),
+                                () -> host.propose(remedy.request())))
+                .toList();
+    }
+
+    /// The remedy of a finding starts an instance, whose log tells why it has stopped.
+    private List<Button> remedyAndLog(Briefing.Line line) {
+        var buttons = new ArrayList<>(remedy(line));
+        var text = messages.text("instances.do.log");
+        line.remedy()
+                .map(remedy -> remedy.request().subject())
+                .map(instance -> Widgets.link("effect-log", text, () -> host.showLog(instance)))
+                .ifPresent(buttons::add);
+        return buttons;
     }
 
     /// Disables the run button and reports that nothing is left to do; the last plan stays visible.
@@ -274,8 +306,7 @@ final class PlanDialogController {
                         Tone.CAUTION,
                         Phrase.of("plan.nothingLeft"),
                         Phrase.of("plan.nothingLeft.detail"));
-        remarks.getChildren().setAll(drawn(List.of(remark)));
-        Widgets.show(remarks, true);
+        forecast.show(Briefing.under(remark, List.of(), List.of()));
         possible.set(false);
     }
 
@@ -292,12 +323,6 @@ final class PlanDialogController {
         possible.set(approval.possible());
     }
 
-    private List<Node> drawn(List<Remark> remarks) {
-        return ShownRemarks.of(remarks, messages).stream()
-                .map(remark -> RemarkBox.of(remark, messages))
-                .toList();
-    }
-
     private void showStatus(PlanRun running) {
         var status = running.status().get();
         var ended = status.result();
@@ -309,7 +334,7 @@ final class PlanDialogController {
         } else if (running.change().equals(shown)) {
             states.putAll(running.change().states(cluster.getValue()));
         }
-        states.putAll(status.states());
+        states.putAll(ended.map(ResultBriefings::states).orElse(status.states()));
         rows.showStates(messages.text("plan.state"), states, messages);
         ended.ifPresent(result -> {
             run.setText(
@@ -318,13 +343,10 @@ final class PlanDialogController {
                 showApproval(
                         new PlanSheet.Approval(messages.text("readback.again"), true, false, ""));
             }
-            outcome.getChildren().setAll(OutcomeNodes.of(result, messages));
-            result.outcome().followUp().map(this::button).ifPresent(outcome.getChildren()::add);
-            offered.getFirst()
-                    .next()
-                    .apply(result.outcome())
-                    .map(this::button)
-                    .ifPresent(outcome.getChildren()::add);
+            findings.show(ResultBriefings.of(result, cluster.getValue()));
+            var own = result.outcome().followUp().map(this::button);
+            var next = offered.getFirst().next().apply(result.outcome()).map(this::button);
+            followUps.getChildren().setAll(Stream.concat(own.stream(), next.stream()).toList());
         });
     }
 
@@ -360,15 +382,14 @@ final class PlanDialogController {
         host.save(
                 modes.getValue(),
                 result -> {
-                    saved.getChildren().setAll(drawn(List.of(result)));
+                    saved.getChildren().setAll(RemarkBox.of(result, messages));
                     Widgets.show(saved, true);
                 });
     }
 
     @FXML
-    void copy() {
-        Widgets.copyToClipboard(allCommands);
-        copy.setText(messages.text("plan.copied"));
+    void toggleDetails() {
+        host.detailsOpen().set(!host.detailsOpen().get());
     }
 
     @FXML

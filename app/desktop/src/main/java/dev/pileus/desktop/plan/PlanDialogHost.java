@@ -3,10 +3,13 @@ package dev.pileus.desktop.plan;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.FollowUp;
+import dev.pileus.model.internal.planning.PlanRequest;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.Optional;
 import java.util.function.Consumer;
+import javafx.beans.property.BooleanProperty;
 
 /// The owner of the plan dialog, which runs the changes and keeps the dialog's state.
 interface PlanDialogHost {
@@ -19,6 +22,15 @@ interface PlanDialogHost {
     }
 
     void follow(FollowUp next);
+
+    /// Replaces the dialog with the plan of a remedy.
+    void propose(PlanRequest remedy);
+
+    /// Closes the dialog, and opens the logs of an instance.
+    void showLog(Subject instance);
+
+    /// Whether the reasons, steps and commands are unfolded.
+    BooleanProperty detailsOpen();
 
     /// Saves the plan of the change variant selected in the dialog, such as an evacuation mode, as
     /// a file. Reports the result unless the user cancels.

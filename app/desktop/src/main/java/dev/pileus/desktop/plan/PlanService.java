@@ -12,6 +12,8 @@ import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.internal.planning.PlanFacts;
+import dev.pileus.model.internal.briefing.PlanEffects;
+import dev.pileus.model.internal.briefing.ResultBriefings;
 import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.internal.steps.PlanRuns;
@@ -174,7 +176,7 @@ public final class PlanService {
         if (plan.isEmpty() && plan.obstacles().isEmpty()) {
             return;
         }
-        if (!runner.refusals(plan, Consent.NONE).isEmpty()) {
+        if (needsReview(plan)) {
             propose(proposal);
         } else if (!refuseIfReadOnly()) {
             start(
@@ -183,6 +185,13 @@ public final class PlanService {
                     Consent.NONE,
                     Set.of());
         }
+    }
+
+    /// Returns whether the runner wants consent, or the plan loses or changes data.
+    private boolean needsReview(PlannedChange plan) {
+        return !runner.refusals(plan, Consent.NONE).isEmpty()
+                || PlanEffects.of(plan, cluster.image().get()).stream()
+                        .anyMatch(effect -> effect.kind().concernsData());
     }
 
     /// Returns a job whose retry skips the completed steps. A retry reruns the same plan, except
@@ -307,6 +316,7 @@ public final class PlanService {
             }
             return;
         }
+        cluster.addFailed(ResultBriefings.down(result));
         refresh.run();
         if (result.outcome().isDone()) {
             successListeners.forEach(listener -> listener.accept(plan.run().original()));
@@ -353,7 +363,7 @@ public final class PlanService {
     }
 
     private void startOrPropose(PlanJob job, PlannedChange plan) {
-        if (!runner.refusals(plan, Consent.NONE).isEmpty()) {
+        if (needsReview(plan)) {
             propose(job);
         } else if (!refuseIfReadOnly()) {
             start(job, plan, Consent.NONE, Set.of());

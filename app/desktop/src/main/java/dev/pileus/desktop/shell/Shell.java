@@ -61,6 +61,7 @@ public final class Shell {
     private final BooleanProperty inspectorOpen = new SimpleBooleanProperty(true);
     private final BooleanProperty inspectorNeeded = new SimpleBooleanProperty();
     private final BooleanProperty activityOpen = new SimpleBooleanProperty();
+    private final BooleanProperty detailsOpen = new SimpleBooleanProperty();
     private final NoticeBoard noticeBoard = new NoticeBoard();
     private final ObservableList<WindowNotice> notices = noticeBoard.all();
     private final ObjectProperty<List<String>> silentMembers =
@@ -182,6 +183,11 @@ public final class Shell {
 
     public BooleanProperty activityOpen() {
         return activityOpen;
+    }
+
+    /// Whether plans show their reasons, steps and commands unfolded.
+    public BooleanProperty detailsOpen() {
+        return detailsOpen;
     }
 
     /// Returns the welcome page, which the window shows while no cluster is open.

@@ -10,13 +10,20 @@ import dev.pileus.desktop.theme.Screens;
 import dev.pileus.desktop.theme.Theme;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.FollowUp;
+import dev.pileus.model.internal.planning.PlanFacts;
+import dev.pileus.model.internal.planning.PlanRequest;
+import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.Node;
 import javafx.scene.Scene;
@@ -32,10 +39,18 @@ public final class PlanWindow implements AutoCloseable {
     private final Stage stage = FxThread.ask(Stage::new);
     private final List<PlannedChange> asked = new ArrayList<>();
     private final ClusterImage image;
+    private final BooleanProperty detailsOpen = new SimpleBooleanProperty(true);
+    final List<Subject> logs = new CopyOnWriteArrayList<>();
     private Optional<Content> covered = Optional.empty();
 
     public PlanWindow(ClusterImage image) {
         this.image = image;
+    }
+
+    /// Folds the details, as in a new window.
+    PlanWindow folded() {
+        detailsOpen.set(false);
+        return this;
     }
 
     /// Makes the dialog the review of a form.
@@ -92,6 +107,21 @@ public final class PlanWindow implements AutoCloseable {
             @Override
             public void close() {
                 asked.clear();
+            }
+
+            @Override
+            public void propose(PlanRequest remedy) {
+                asked.add(Planner.plan(remedy, PlanFacts.of(image, "")));
+            }
+
+            @Override
+            public void showLog(Subject instance) {
+                logs.add(instance);
+            }
+
+            @Override
+            public BooleanProperty detailsOpen() {
+                return detailsOpen;
             }
         };
     }

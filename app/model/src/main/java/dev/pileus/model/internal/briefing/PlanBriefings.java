@@ -8,7 +8,9 @@ import dev.pileus.model.internal.text.ShownRemarks;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -31,12 +33,30 @@ public final class PlanBriefings {
                         .filter(remark -> !obstacles.contains(remark))
                         .toList();
         var briefing = Briefing.of(effects, remarks, messages);
-        if (!obstacles.isEmpty()) {
-            var lines = ShownRemarks.of(obstacles, messages).stream().map(Briefing.Line::of);
-            return briefing.under(Tone.DANGER, Phrase.of("effect.blocked"), lines.toList());
-        }
-        return plan.isDestructive() && effects.isEmpty()
-                ? briefing.under(Tone.DANGER, Phrase.of("effect.undeclared"), List.of())
-                : briefing;
+        var lines = new ArrayList<Briefing.Line>();
+        ShownRemarks.of(obstacles, messages).stream().map(Briefing.Line::of).forEach(lines::add);
+        lines.addAll(briefing.lines());
+        // The age of a backup stays in sight, even if it is no warning.
+        var notes = briefing.notes().stream().filter(note -> !backups.contains(note)).toList();
+        briefing.notes().stream()
+                .filter(backups::contains)
+                .map(Briefing.Line::of)
+                .forEach(lines::add);
+        var head =
+                plan.isDestructive() && effects.isEmpty()
+                        ? Remark.danger("effect.undeclared")
+                        : briefing.head();
+        return Briefing.under(
+                obstacles.isEmpty() ? head : Remark.danger("effect.blocked"), lines, notes);
+    }
+
+    /// Returns the briefing of a plan that has begun. It has only notes, since effects follow from
+    /// the state that the plan is changing.
+    public static Briefing ofBegun(PlanSheet sheet, Messages messages) {
+        var remarks = Stream.concat(sheet.verdicts().stream(), sheet.remarks().stream()).toList();
+        return Briefing.under(
+                new Remark(Tone.NEUTRAL, Phrase.verbatim("")),
+                List.of(),
+                ShownRemarks.of(remarks, messages));
     }
 }

@@ -16,8 +16,10 @@ import java.util.stream.Stream;
 /// worst first. The window draws it, and the command line prints it.
 ///
 /// @param headline empty if nothing needs attention
+/// @param detail one sentence below the headline; may be empty
 /// @param notes what is folded away with the steps
-public record Briefing(Tone tone, Phrase headline, List<Line> lines, List<Remark> notes) {
+public record Briefing(
+        Tone tone, Phrase headline, Phrase detail, List<Line> lines, List<Remark> notes) {
 
     private static final List<Tone> WORST_FIRST =
             List.of(Tone.DANGER, Tone.CAUTION, Tone.ACCENT, Tone.NEUTRAL, Tone.OK);
@@ -33,8 +35,14 @@ public record Briefing(Tone tone, Phrase headline, List<Line> lines, List<Remark
     /// @param grounds what is shown on request
     public record Line(Remark remark, List<Remark> grounds, List<Effect> effects) {
 
+        public static final Comparator<Line> WORST_FIRST = Comparator.comparingInt(Line::rank);
+
         public static Line of(Remark remark) {
             return new Line(remark, List.of(), List.of());
+        }
+
+        public boolean isWarning() {
+            return remark.tone() == Tone.DANGER || remark.tone() == Tone.CAUTION;
         }
 
         public Optional<Effect.Kind> kind() {
@@ -77,13 +85,10 @@ public record Briefing(Tone tone, Phrase headline, List<Line> lines, List<Remark
                 }
             }
         }
-        lines.sort(Comparator.comparingInt(Line::rank));
-        var tone =
-                lines.stream()
-                        .map(line -> line.remark().tone())
-                        .min(Comparator.comparingInt(WORST_FIRST::indexOf))
-                        .orElse(Tone.NEUTRAL);
-        return new Briefing(tone, EffectTexts.headline(effects, warnings), lines, notes);
+        lines.sort(Line.WORST_FIRST);
+        var tone = worstOf(lines).orElse(Tone.NEUTRAL);
+        var headline = EffectTexts.headline(effects, warnings);
+        return new Briefing(tone, headline, Phrase.verbatim(""), lines, notes);
     }
 
     private static Line withFoldedDetail(Remark remark) {
@@ -94,12 +99,27 @@ public record Briefing(Tone tone, Phrase headline, List<Line> lines, List<Remark
         return new Line(new Remark(remark.tone(), remark.headline()), grounds, List.of());
     }
 
-    /// Returns a copy under another headline, with further lines on top. Its colour is never better
-    /// than that of a warning below.
-    public Briefing under(Tone headTone, Phrase head, List<Line> first) {
-        boolean worse = tone == Tone.DANGER || (tone == Tone.CAUTION && headTone != Tone.DANGER);
-        var all = Stream.concat(first.stream(), lines.stream()).toList();
-        return new Briefing(worse ? tone : headTone, head, all, notes);
+    /// Returns lines in their given order under a headline of the caller's. Its colour is never
+    /// better than that of a warning below it.
+    public static Briefing under(Remark head, List<Line> lines, List<Remark> notes) {
+        var warnings = lines.stream().filter(Line::isWarning);
+        var tone = worstOf(Stream.concat(Stream.of(Line.of(head)), warnings).toList());
+        return new Briefing(tone.orElseThrow(), head.headline(), head.detail(), lines, notes);
+    }
+
+    private static Optional<Tone> worstOf(List<Line> lines) {
+        return lines.stream()
+                .map(line -> line.remark().tone())
+                .min(Comparator.comparingInt(WORST_FIRST::indexOf));
+    }
+
+    /// Returns whether the steps are folded. Without an effect, they are all that a plan can tell.
+    public boolean foldsSteps() {
+        return worst().filter(kind -> kind != Effect.Kind.NOTE).isPresent();
+    }
+
+    public Remark head() {
+        return new Remark(tone, headline, detail);
     }
 
     /// Returns the kind of the worst effect; empty if there is no effect.

@@ -42,6 +42,10 @@ public record Effect(
             this.tone = tone;
         }
 
+        public boolean concernsData() {
+            return this == DATA_LOST || this == DATA_CHANGED;
+        }
+
         /// Returns whether data is lost or changed, or something stays down.
         public boolean isLasting() {
             return compareTo(RESTARTS) < 0;

@@ -46,8 +46,13 @@ public final class EffectTexts {
         var brief = remark(effects, MOST_NAMED);
         var shown = causes.size() == 1 ? brief : new Remark(brief.tone(), brief.headline());
         var grounds = new LinkedHashSet<Remark>();
-        causes.forEach(cause -> grounds.add(remark(cause, Integer.MAX_VALUE)));
-        grounds.remove(shown);
+        for (var cause : causes) {
+            var whole = remark(cause, Integer.MAX_VALUE);
+            if (!whole.equals(shown)) {
+                var sentence = Phrase.of("effect.sentence", whole.headline());
+                grounds.add(new Remark(whole.tone(), sentence, whole.detail()));
+            }
+        }
         effects.forEach(effect -> grounds.addAll(effect.grounds()));
         return new Briefing.Line(shown, List.copyOf(grounds), effects);
     }
@@ -78,7 +83,8 @@ public final class EffectTexts {
             sentences.add(new Phrase.Told(new Capitalized(sentence)));
         }
         if (warnings > 0) {
-            sentences.add(Phrase.of("effect.warnings", warnings));
+            boolean lasting = notable.stream().anyMatch(effect -> effect.kind().isLasting());
+            sentences.add(lasting ? sentences.size() : 0, Phrase.of("effect.warnings", warnings));
         }
         return sentences.isEmpty() ? NONE : new Phrase.Joined(" ", sentences);
     }
