@@ -1,9 +1,8 @@
 package dev.pileus.command;
 
-import dev.pileus.model.internal.status.VerdictRow;
+import dev.pileus.model.internal.briefing.VerdictBriefings;
 import dev.pileus.model.plan.internal.Forecaster;
 import dev.pileus.model.services.internal.ServiceAnswer;
-import dev.pileus.model.status.RebootWords;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -31,20 +30,12 @@ final class VerdictCommand extends ConsoleCommand {
         try (var cluster = connect.openToRead(invocation)) {
             var image = ClusterReading.fresh(cluster, invocation);
             MemberSelection.require(member, image);
-            var assessment =
-                    Forecaster.INSTANCE.reboot(
-                            cluster.hosts(invocation).inform(image, List.of(member)), member);
+            var informed = cluster.hosts(invocation).inform(image, List.of(member));
+            var assessment = Forecaster.INSTANCE.reboot(informed, member);
             var verdict = assessment.verdict();
-            invocation.println(VerdictRow.headline(verdict).sentences());
-            for (var row : VerdictRow.of(assessment)) {
-                invocation.println(
-                        Phrase.of(
-                                "services.cli.row",
-                                row.title(),
-                                RebootWords.answer(row.answer()),
-                                row.ground(),
-                                row.age(invocation.clock().instant())));
-            }
+            var briefing = VerdictBriefings.of(assessment, informed, invocation.messages());
+            invocation.println(briefing.head().sentences());
+            BriefingText.lines(briefing, invocation).forEach(invocation::println);
             if (verdict.services().values().stream()
                     .anyMatch(one -> one.state() == ServiceAnswer.State.UNKNOWN)) {
                 invocation.println(Phrase.of("services.health.setUp"));

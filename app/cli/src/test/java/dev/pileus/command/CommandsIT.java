@@ -83,10 +83,17 @@ class CommandsIT {
                         new ConnectionMark(Purpose.PRODUCTION, false)));
         assertRefused(run("apply", file(), "--yes"), "--production");
         assertThat(run("apply", file(), "--dry-run").status()).isZero();
+        assertThat(
+                        InProcessCommand.in(directory)
+                                .answering()
+                                .run("apply", file(), "--dry-run", "--details")
+                                .out())
+                .contains("cluster evacuate");
         assertThat(cluster.clusterMember("m3").condition()).isEqualTo(MemberStatus.ONLINE);
 
         var applied = InProcessCommand.in(directory).answering("y", "y").run("apply", file());
 
+        assertThat(applied.out()).contains("--details").doesNotContain("cluster evacuate");
         assertThat(applied.status()).as(applied.toString()).isZero();
         assertThat(cluster.clusterMember("m3").condition()).isEqualTo(MemberStatus.EVACUATED);
     }

@@ -1,5 +1,6 @@
 package dev.pileus.desktop;
 
+import dev.pileus.model.internal.forecast.start.Hazard;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -122,6 +123,8 @@ class BundlesTest {
         var unused =
                 english.keySet().stream()
                         .filter(key -> !used.contains(key))
+// saved plans hold this key, which looks like that of a setting
+.filter(key -> !key.equals(Hazard.SOCKET_FILE_TAKEN.textKey()))
                         // the statement of an effect that is not certain
                         .filter(key -> !used.contains(key.replaceFirst("\\.may$", "")))
                         .filter(key -> beginnings.stream().noneMatch(key::startsWith))

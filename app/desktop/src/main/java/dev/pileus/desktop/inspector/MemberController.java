@@ -11,11 +11,8 @@ import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.internal.status.MemberStanding;
-import dev.pileus.model.internal.status.VerdictRow;
 import dev.pileus.model.internal.status.WhatIf;
 import dev.pileus.model.plan.FailureImpact;
-import dev.pileus.model.plan.internal.Forecaster;
-import dev.pileus.model.plan.internal.RebootAssessment;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
@@ -46,7 +43,7 @@ final class MemberController {
 
     private final Messages messages;
     private final Actions actions;
-    private final LatestTask<ClusterImage, RebootAssessment> verdicts;
+    private final LatestTask<ClusterImage, VerdictPane.Verdict> verdicts;
 
     @FXML private Region dot;
     @FXML private Label name;
@@ -85,7 +82,7 @@ final class MemberController {
                         tasks,
                         "foresee reboot",
                         lifetime,
-                        image -> Forecaster.INSTANCE.reboot(image, member),
+                        image -> VerdictPane.Verdict.of(image, member, messages),
                         this::show,
                         this::cannotTell);
     }
@@ -214,13 +211,12 @@ final class MemberController {
                 .orElse(Phrase.verbatim(""));
     }
 
-    private void show(RebootAssessment assessment) {
-        var verdict = assessment.verdict();
-        var headline = VerdictRow.headline(verdict);
+    private void show(VerdictPane.Verdict verdict) {
+        var headline = verdict.briefing().head();
         reboot.setVisible(true);
         ToneStyle.paint(reboot, headline.tone());
         rebootAnswer.setText(messages.text(headline.headline()));
-        services.show(assessment);
+        services.show(verdict);
         var grounds = messages.text(headline.detail());
         rebootGrounds.setText(grounds);
         Widgets.show(rebootGrounds, !grounds.isBlank());

@@ -1,32 +1,32 @@
 package dev.pileus.desktop.inspector;
 
 import dev.pileus.desktop.actions.Actions;
-import dev.pileus.desktop.theme.Icons;
-import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.plan.BriefingPane;
 import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.internal.status.VerdictRow;
-import dev.pileus.model.plan.internal.RebootAssessment;
-import dev.pileus.model.status.RebootWords;
+import dev.pileus.model.internal.briefing.VerdictBriefings;
+import dev.pileus.model.internal.effect.Briefing;
+import dev.pileus.model.plan.internal.Forecaster;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
 import java.util.List;
-import javafx.scene.Node;
-import javafx.scene.control.Label;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 
-/// Draws the rows of "Safe to reboot?", one for each service, and the links that settle an unknown
-/// answer.
+/// Draws the rows of "Safe to reboot?", one for each service and effect, and the links that settle
+/// an unknown answer.
 final class VerdictPane {
     private final VBox place;
-    private final VBox rows = new VBox(8);
-    private final Messages messages;
+    private final BriefingPane lines;
     private final FlowPane links = new FlowPane(12, 0);
 
     VerdictPane(VBox place, Messages messages, Actions actions) {
         this.place = place;
-        this.messages = messages;
+        var rows = new VBox();
+        lines = new BriefingPane(rows, messages, new SimpleBooleanProperty(), _ -> List.of());
         for (var action : List.of("services.hosts", "services.again")) {
             var link =
                     Widgets.button(
@@ -44,31 +44,22 @@ final class VerdictPane {
         Widgets.show(place, false);
     }
 
-    void show(RebootAssessment assessment) {
-        var verdict = assessment.verdict();
-        rows.getChildren().setAll(VerdictRow.of(assessment).stream().map(this::row).toList());
-        Widgets.show(links, !verdict.services().isEmpty());
+    /// Shows the lines of a verdict, whose headline stands in a box above them.
+    void show(Verdict verdict) {
+        var headless = new Remark(Tone.NEUTRAL, Phrase.verbatim(""));
+        lines.show(Briefing.under(headless, verdict.briefing().lines(), List.of()));
+        Widgets.show(links, verdict.asksHosts());
         Widgets.show(place, true);
     }
 
-    private Node row(VerdictRow row) {
-        var icon =
-                Icons.of(
-                        switch (row.answer()) {
-                            case NOW, AFTER_EVACUATION -> MaterialDesignC.CHECK_CIRCLE;
-                            case WAIT -> MaterialDesignC.CLOCK;
-                            case UNKNOWN -> MaterialDesignH.HELP_CIRCLE;
-                            case NO -> MaterialDesignC.CLOSE_CIRCLE;
-                        });
-        var title = new Label(messages.text(row.title()), icon);
-        title.getStyleClass().add("verdict-title");
-        title.setAccessibleText(
-                title.getText() + ": " + messages.text(RebootWords.answer(row.answer())));
-        var ground = Widgets.uncut(messages.text(row.ground()), "verdict-detail");
-        var age = Widgets.label(messages.text(row.age(messages.moments().now())), "quiet-text");
-        var box = new VBox(2, new FlowPane(6, 0, title, age), ground);
-        box.getStyleClass().add("verdict-row");
-        ToneStyle.paint(box, RebootWords.tone(row.answer()));
-        return box;
+    /// The answer to "Safe to reboot?", ready to be drawn.
+    record Verdict(Briefing briefing, boolean asksHosts) {
+        /// Computes the answer; too slow for the FX thread.
+        static Verdict of(ClusterImage image, String member, Messages messages) {
+            var assessment = Forecaster.INSTANCE.reboot(image, member);
+            return new Verdict(
+                    VerdictBriefings.of(assessment, image, messages),
+                    !assessment.verdict().services().isEmpty());
+        }
     }
 }

@@ -6,8 +6,11 @@ import dev.pileus.api.Product;
 import dev.pileus.desktop.Desktop;
 import dev.pileus.desktop.SampleCluster;
 import dev.pileus.desktop.theme.Theme;
+import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.instances.PowerChange;
+import dev.pileus.model.internal.briefing.ResultBriefings;
 import dev.pileus.model.internal.expected.Recheck;
 import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.internal.readback.ResultReport;
@@ -17,6 +20,8 @@ import dev.pileus.model.plan.EvacuationMode;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -27,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -38,12 +44,47 @@ class ResultDialogIT {
     private final PlanWindow window = new PlanWindow(image);
     private final PlannedChange plan =
             new MaintenancePlan(
-                    EvacuationPlan.of(image, "node3", EvacuationMode.AUTOMATIC),
+                    EvacuationPlan.of(image, "node1", EvacuationMode.AUTOMATIC),
                     new StockCommands(Product.INCUS, ""));
 
     @AfterEach
     void close() {
         window.close();
+    }
+
+    @Test
+    void leadsWithAnInstanceThatIsDownAndOffersItsStartAndItsLog() {
+        var key =
+                InstanceKey.of(
+                        image.instancesOn("node1").stream()
+                                .filter(instance -> !instance.isUp())
+                                .findFirst()
+                                .orElseThrow());
+        var finding =
+                ResultFinding.differs(
+                                Phrase.of("readback.leftStopped", key.title()),
+                                Phrase.of("readback.leftStopped.remedy"))
+                        .about(key.project(), key.name())
+                        .inRow(key)
+                        .downIf(true);
+        var done = List.of(new Remark(Tone.OK, Phrase.verbatim("Evacuated.")));
+        var outcome = new Outcome(true, done, Map.of(key, PlanSheet.State.DONE), Optional.empty());
+        var result =
+                RunResult.completed(outcome, new ResultReport(List.of(finding), List.of(), done));
+        var execution = new PlanRun(plan, Set.of());
+        window.folded().open(plan, Optional.of(execution), Language.ENGLISH, Theme.LIGHT);
+
+        Desktop.act(() -> execution.end(result));
+        Desktop.settle();
+
+        window.photograph("plan-instance-down");
+        assertThat(window.says("1 instance is down.")).isTrue();
+        assertThat(ResultBriefings.states(result).get(key).tone()).isEqualTo(Tone.DANGER);
+        assertThat(execution.done()).as("a retry repeats no completed step").contains(key);
+        window.click("#effect-log");
+        assertThat(window.logs).containsExactly(new Entity.Instance(key.project(), key.name()));
+        window.click("#effect-remedy");
+        assertThat(window.asked()).singleElement().isInstanceOf(PowerChange.class);
     }
 
     @ParameterizedTest
@@ -65,7 +106,7 @@ class ResultDialogIT {
                         List.of(
                                 new Remark(
                                         Tone.OK,
-                                        Phrase.of("plan.result.evacuate.done", "node3", 0))));
+                                        Phrase.of("plan.result.evacuate.done", "node1", 0))));
         var result =
                 RunResult.completed(
                         new Outcome(true, report.completed(), Map.of(), Optional.empty()), report);

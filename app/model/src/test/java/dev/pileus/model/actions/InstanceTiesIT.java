@@ -122,14 +122,14 @@ class InstanceTiesIT {
         assertThat(Outages.announcesForward(move(image, "web"), "192.0.2.2")).isFalse();
         assertThat(Outages.announcesForward(move(image, "db"), "192.0.2.2")).isTrue();
         assertThat(ReleasedForecasts.decode(evacuation(image)).outages())
-                .map(risk -> risk.cause().likelihood() + " " + risk.cause().subject())
+                .map(risk -> risk.cause().likelihood() + " " + String.join("\t", risk.cause().arguments()))
                 .containsExactlyInAnyOrder(
                         "CERTAIN 192.0.2.1\t80/tcp\tties\tm1", "CERTAIN 192.0.2.2\t*\tties\tm1");
 
         cluster.launch("twin", "m2", BridgedGuests.withAddress("10.77.0.50"));
         assertThat(ReleasedForecasts.decode(evacuation(read(server))).failures())
                 .filteredOn(StartRisk::isCertain)
-                .map(risk -> risk.cause().subject())
+                .map(risk -> String.join("\t", risk.cause().arguments()))
                 .containsExactly("10.77.0.50\ttwin");
         cluster.client("stop", "--force", "web");
         cluster.client("move", "web", "--target=m2");

@@ -37,7 +37,7 @@ class HostServiceTest {
     }
 
     private String rows() {
-        return VerdictRow.of(Forecaster.INSTANCE.reboot(scene.image(), "m4")).stream()
+        return VerdictRow.of(Forecaster.INSTANCE.reboot(scene.image(), "m4").verdict()).stream()
                 .map(row -> messages.text(row.ground()))
                 .collect(Collectors.joining("\n"));
     }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
+import dev.pileus.model.internal.briefing.VerdictBriefings;
 import dev.pileus.model.internal.state.ApartRules;
-import dev.pileus.model.internal.status.VerdictRow;
 import dev.pileus.model.members.CautionTexts;
 import dev.pileus.model.plan.Quorum.MemberCount;
 import dev.pileus.model.plan.SafeToReboot.Answer;
@@ -29,10 +29,14 @@ class ReplicaEvacuationTest {
         scene.add(replica("db1", "m1")).add(replica("db2", "m1"));
 
         assertThat(answer()).isEqualTo(Answer.NO);
-        var row = VerdictRow.of(Forecaster.INSTANCE.reboot(scene.image(), "m1")).getFirst();
-        assertThat(ENGLISH.text(row.ground()))
+        var image = scene.image();
+        var briefing = VerdictBriefings.of(Forecaster.INSTANCE.reboot(image, "m1"), image, ENGLISH);
+        assertThat(
+                        briefing.lines().stream()
+                                .map(line -> ENGLISH.text(line.remark().sentences()))
+                                .collect(Collectors.joining(" ")))
                 .contains("Every running replica of db is on m1: db1, db2.", "can interrupt db")
-                .doesNotContain("moves first");
+                .doesNotContain("moves first, to");
     }
 
     @Test

@@ -1,10 +1,9 @@
 package dev.pileus.model.internal.status;
 
-import dev.pileus.model.internal.forecast.start.Hazard;
 import dev.pileus.model.plan.SafeToReboot;
 import dev.pileus.model.plan.SafeToReboot.Answer;
+import dev.pileus.model.plan.SafeToReboot.Ground;
 import dev.pileus.model.plan.internal.MemberVerdict;
-import dev.pileus.model.plan.internal.RebootAssessment;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.status.RebootWords;
 import dev.pileus.model.text.Messages;
@@ -15,7 +14,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -24,7 +22,6 @@ import java.util.stream.Stream;
 ///
 /// @param at when the evidence was read, unless it is the cluster's current state
 public record VerdictRow(Phrase title, Answer answer, Phrase ground, Optional<Instant> at) {
-    private static final int MOST_RISKS = 3;
 
     /// Returns the verdict's answer, with the condition on which it holds.
     public static Remark headline(MemberVerdict verdict) {
@@ -46,8 +43,7 @@ public record VerdictRow(Phrase title, Answer answer, Phrase ground, Optional<In
     }
 
     /// Returns the rows of a verdict, the worst first.
-    public static List<VerdictRow> of(RebootAssessment assessment) {
-        var verdict = assessment.verdict();
+    public static List<VerdictRow> of(MemberVerdict verdict) {
         var rows = new ArrayList<VerdictRow>();
         verdict.run()
                 .ifPresent(state ->
@@ -68,7 +64,7 @@ public record VerdictRow(Phrase title, Answer answer, Phrase ground, Optional<In
         if (instances.grounds().isEmpty()) {
             rows.add(row("instances", instances.answer(), Phrase.of("services.noInstances")));
         } else if (!instances.equals(database)) {
-            var grounds = new Phrase.Told(messages -> instanceGrounds(assessment, messages));
+            var grounds = new Phrase.Told(messages -> instanceGrounds(verdict, messages));
             rows.add(row("instances", instances.answer(), grounds));
         }
         verdict.services()
@@ -86,24 +82,17 @@ public record VerdictRow(Phrase title, Answer answer, Phrase ground, Optional<In
         return rows;
     }
 
-    /// Names the risks after the first ground, which counts the instances.
-    private static String instanceGrounds(RebootAssessment assessment, Messages messages) {
-        var verdict = assessment.verdict();
-        var sentences = new ArrayList<String>();
-        for (var ground : verdict.instances().grounds()) {
-            // The words for an unknown answer leave out the quorum, which has its own row.
-            var alone = new SafeToReboot(Answer.UNKNOWN, List.of(ground), verdict.quorum());
-            sentences.add(RebootWords.grounds(alone, messages));
-        }
-        var risks =
-                assessment.risks().stream()
-                        .sorted(
-                                Comparator.comparing(
-                                        risk -> risk.hazard() != Hazard.PLACEMENT_GROUP))
-                        .limit(MOST_RISKS)
-                        .map(risk -> messages.text(risk.remark().sentences()));
-        sentences.addAll(1, risks.toList());
-        return String.join(messages.text("inspector.reboot.join"), new LinkedHashSet<>(sentences));
+    /// Leaves out the instances that stop or are deleted, which are effects with lines of their
+    /// own.
+    private static String instanceGrounds(MemberVerdict verdict, Messages messages) {
+        var grounds =
+                verdict.instances().grounds().stream()
+                        .filter(ground -> !(ground instanceof Ground.StoppedMeanwhile))
+                        .filter(ground -> !(ground instanceof Ground.Deleted))
+                        .toList();
+        // The words for an unknown answer leave out the quorum, which has its own row.
+        return RebootWords.grounds(
+                new SafeToReboot(Answer.UNKNOWN, grounds, verdict.quorum()), messages);
     }
 
     private static VerdictRow row(String title, Answer answer, Phrase ground) {

@@ -21,6 +21,7 @@ import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.RestoreMode;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
+import dev.pileus.model.plan.internal.Forecaster;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.request.Plannable;
@@ -75,6 +76,40 @@ class MaintenanceEffectsTest {
         var text = ENGLISH.text(briefing.headline()) + " " + String.join(" ", lines);
         assertThat(text).contains("1 instance and 1 port go down.");
         assertThat(text.split(" +")).as(text).hasSizeLessThanOrEqualTo(90);
+    }
+
+    @Test
+    void theVerdictNamesAnOutageInPlaceOfAYes() {
+        scene.add(guest("web")).add(guest("db").with(Instance.EVACUATE, "stop"));
+
+        var verdict = verdict(scene);
+
+        assertThat(ENGLISH.text(verdict.head().sentences()))
+                .isEqualTo("Only with an outage. Evacuate it first.");
+        assertThat(verdict.tone()).isEqualTo(Tone.CAUTION);
+        assertThat(lines(verdict))
+                .startsWith(
+                        RSYNC, "db stays stopped cluster.evacuate is set to stop.", "web restarts");
+    }
+
+    @Test
+    void theVerdictIsRedIfTheEvacuationDeletesAnInstance() {
+        var verdict = verdict(scene.add(guest("web").passing()));
+
+        assertThat(ENGLISH.text(verdict.headline())).isEqualTo("Only with a loss of data.");
+        assertThat(verdict.tone()).isEqualTo(Tone.DANGER);
+    }
+
+    @Test
+    void theVerdictIsYesIfInstancesOnlyRestart() {
+        var verdict = verdict(cluster(Software.INCUS_NEWEST, "zfs").add(guest("web")));
+
+        assertThat(ENGLISH.text(verdict.headline())).isEqualTo("Yes, after evacuation.");
+    }
+
+    private static Briefing verdict(Scene cluster) {
+        var image = cluster.image();
+        return VerdictBriefings.of(Forecaster.INSTANCE.reboot(image, "m1"), image, ENGLISH);
     }
 
     @Test

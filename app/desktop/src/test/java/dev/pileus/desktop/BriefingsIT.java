@@ -1,0 +1,123 @@
+package dev.pileus.desktop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.pileus.desktop.base.FxThread;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.text.Language;
+import dev.pileus.testkit.ClusterOptions;
+import dev.pileus.testkit.IncusCluster;
+import dev.pileus.testkit.RealCluster;
+import dev.pileus.testkit.RealIncus;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import javafx.scene.control.ScrollPane;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Reads the verdict, the plan and the result of an evacuation with outages, on a real cluster.
+@ExtendWith(Desktop.class)
+class BriefingsIT {
+    private static final Entity MEMBER = new Entity.Member("m1");
+
+    @TempDir private Path settings;
+
+    @Test
+    @RealIncus
+    void theWorstEffectComesFirst() throws Exception {
+        try (var cluster = IncusCluster.start(ClusterOptions.size(3).inNamespaces())) {
+            launchTen(cluster);
+            try (var window =
+                    LiveConsole.on(cluster, settings, image -> image.instances().size() == 10)) {
+                var shell = window.console().shell();
+                Desktop.act(() -> shell.activityOpen().set(false));
+                window.clickCard("m1");
+                window.awaitSaid("Only with an outage.");
+                window.awaitSaid("192.0.2.10:80 stops answering");
+                Desktop.act(() ->
+                        ((ScrollPane) window.node(".inspector-tabs .scroll-pane")).setVvalue(0.7));
+                window.photograph("briefing-verdict");
+                Desktop.act(() -> shell.selection().clear());
+
+                Desktop.act(() -> shell.detailsOpen().set(false));
+                window.resize(1280, 720);
+                window.act("member.evacuate", MEMBER);
+                assertShortPlan(window);
+
+                client(cluster, "exec app1 -- busybox rm /sbin/init");
+                var init =
+                        Files.writeString(settings.resolve("init"), "#!/bin/sh\nsleep 1\nexit 1\n");
+                client(cluster, "file push --mode=0755 " + init + " app1/sbin/init");
+                window.click("#plan-run");
+                assertFailedInstance(window);
+            }
+        }
+    }
+
+    private static void assertShortPlan(LiveConsole window) {
+        window.awaitSaid("1 instance and 1 port go down.");
+        assertThat(window.saidIn("#plan-effects"))
+                .containsSubsequence("db stays stopped", "192.0.2.10:80 stops answering");
+        var text = String.join(" ", window.saidIn("#plan-dialog"));
+        assertThat(text.strip().split("\\s+")).as(text).hasSizeLessThanOrEqualTo(120);
+        for (var language : List.of(Language.JAPANESE, Language.ENGLISH)) {
+            Desktop.act(() -> window.console().shell().speak(language));
+            Desktop.photograph(window.scene(), "briefing-plan-" + language.code());
+            assertThat(window.dialogFits()).isTrue();
+            await("all lines are in sight").until(() -> FxThread.ask(() -> hidden(window) < 1));
+        }
+        window.click("#effect-why");
+        assertThat(window.shows(".grounds")).isTrue();
+        window.click("#plan-unfold");
+        assertThat(window.says("incus cluster evacuate m1")).isTrue();
+        Desktop.photograph(window.scene(), "briefing-plan-unfolded");
+        window.click("#plan-unfold");
+    }
+
+    private static double hidden(LiveConsole window) {
+        var scroll = (ScrollPane) window.node("#plan-dialog .dialog-scroll");
+        return scroll.getContent().getLayoutBounds().getHeight()
+                - scroll.getViewportBounds().getHeight();
+    }
+
+    private static void assertFailedInstance(LiveConsole window) {
+        window.awaitNotice("app1 is stopped, though it should run.");
+        window.resize(1440, 900);
+        window.awaitSaid("Should run");
+        Desktop.photograph(window.scene(), "briefing-map");
+        window.openDetails();
+        window.awaitSaid("1 instance is down.");
+        window.photographInAllLooks("briefing-result");
+        window.click("#effect-log");
+        assertThat(FxThread.ask(() -> window.console().shell().views().page().getValue()))
+                .isPresent();
+    }
+
+    /// Launches ten instances on a bridge: one has a forward, and one a local volume.
+    private static void launchTen(RealCluster cluster) {
+        cluster.members()
+                .forEach(member -> client(cluster, "network create br0 --target " + member.name()));
+        client(cluster, "network create br0 ipv4.address=10.77.0.1/24 ipv6.address=none");
+        client(cluster, "profile device add default eth0 nic network=br0 name=eth0");
+        client(cluster, "profile set default limits.memory=64MiB");
+        var names = new ArrayList<>(List.of("web", "db"));
+        IntStream.rangeClosed(1, 8).forEach(number -> names.add("app" + number));
+        for (var name : names) {
+            cluster.launch(
+                    name, "m1", "-d", "eth0,ipv4.address=10.77.0." + (10 + names.indexOf(name)));
+        }
+        client(cluster, "network forward create br0 192.0.2.10 --target m1");
+        client(cluster, "network forward port add br0 192.0.2.10 tcp 80 10.77.0.10 --target m1");
+        client(cluster, "storage volume create default data --target m1");
+        client(cluster, "config device add db data disk pool=default source=data path=/data");
+    }
+
+    private static void client(RealCluster cluster, String words) {
+        cluster.client(words.split(" ", -1));
+    }
+}
