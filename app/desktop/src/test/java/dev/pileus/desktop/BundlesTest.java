@@ -1,9 +1,9 @@
 package dev.pileus.desktop;
 
-import dev.pileus.model.internal.forecast.start.Hazard;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.internal.forecast.start.Hazard;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import java.io.IOException;
@@ -123,8 +123,8 @@ class BundlesTest {
         var unused =
                 english.keySet().stream()
                         .filter(key -> !used.contains(key))
-// saved plans hold this key, which looks like that of a setting
-.filter(key -> !key.equals(Hazard.SOCKET_FILE_TAKEN.textKey()))
+                        // saved plans hold this key, which looks like that of a setting
+                        .filter(key -> !key.equals(Hazard.SOCKET_FILE_TAKEN.textKey()))
                         // the statement of an effect that is not certain
                         .filter(key -> !used.contains(key.replaceFirst("\\.may$", "")))
                         .filter(key -> beginnings.stream().noneMatch(key::startsWith))

@@ -79,7 +79,9 @@ class ResultDialogIT {
 
         window.photograph("plan-instance-down");
         assertThat(window.says("1 instance is down.")).isTrue();
-        assertThat(ResultBriefings.states(result).get(key).tone()).isEqualTo(Tone.DANGER);
+        assertThat(ResultBriefings.states(result).values())
+                .map(PlanSheet.State::tone)
+                .containsExactly(Tone.DANGER);
         assertThat(execution.done()).as("a retry repeats no completed step").contains(key);
         window.click("#effect-log");
         assertThat(window.logs).containsExactly(new Entity.Instance(key.project(), key.name()));

@@ -122,7 +122,10 @@ class InstanceTiesIT {
         assertThat(Outages.announcesForward(move(image, "web"), "192.0.2.2")).isFalse();
         assertThat(Outages.announcesForward(move(image, "db"), "192.0.2.2")).isTrue();
         assertThat(ReleasedForecasts.decode(evacuation(image)).outages())
-                .map(risk -> risk.cause().likelihood() + " " + String.join("\t", risk.cause().arguments()))
+                .map(risk ->
+                        risk.cause().likelihood()
+                                + " "
+                                + String.join("\t", risk.cause().arguments()))
                 .containsExactlyInAnyOrder(
                         "CERTAIN 192.0.2.1\t80/tcp\tties\tm1", "CERTAIN 192.0.2.2\t*\tties\tm1");
 

@@ -35,7 +35,7 @@ public record Briefing(
     /// @param grounds what is shown on request
     public record Line(Remark remark, List<Remark> grounds, List<Effect> effects) {
 
-        public static final Comparator<Line> WORST_FIRST = Comparator.comparingInt(Line::rank);
+        public static final Comparator<Line> WORST_FIRST = Comparator.comparing(Line::rank);
 
         public static Line of(Remark remark) {
             return new Line(remark, List.of(), List.of());
@@ -55,14 +55,14 @@ public record Briefing(
         }
 
         /// Ranks a danger below the loss of data, and a caution below what stays down.
-        private int rank() {
-            int ofRemark =
+        private Effect.Kind rank() {
+            var ofRemark =
                     switch (remark.tone()) {
-                        case DANGER -> Effect.Kind.DATA_LOST.ordinal();
-                        case CAUTION -> Effect.Kind.DOWN_UNTIL_RESTORE.ordinal();
-                        case ACCENT, NEUTRAL, OK -> Effect.Kind.NOTE.ordinal();
+                        case DANGER -> Effect.Kind.DATA_LOST;
+                        case CAUTION -> Effect.Kind.DOWN_UNTIL_RESTORE;
+                        case ACCENT, NEUTRAL, OK -> Effect.Kind.NOTE;
                     };
-            return kind().map(Effect.Kind::ordinal).orElse(ofRemark);
+            return kind().orElse(ofRemark);
         }
     }
 
