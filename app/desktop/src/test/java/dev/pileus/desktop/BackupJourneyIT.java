@@ -1,6 +1,9 @@
 package dev.pileus.desktop;
 
+import dev.pileus.model.internal.backup.store.BackupItem;
+import dev.pileus.model.internal.backup.store.Capture;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.internal.backup.store.BackupFolder;
@@ -155,9 +158,25 @@ class BackupJourneyIT {
         window.click("#wizard-next");
         window.awaitClickable("#plan-cancel");
         inspect(window, "prune");
-        assertThat(new BackupFolder(folder).list()).hasSize(4);
-        runPlan(window, "Deleted");
-        assertThat(new BackupFolder(folder).list()).hasSize(2);
+        var before = new BackupFolder(folder).list();
+        assertThat(before).hasSize(4);
+        runPlan(window, "Deleted 1 backup, and kept 3.");
+        assertRetained(before);
+    }
+
+    /// Each scope keeps its newest backup. The first backup is thinned to its copy of `web`, the
+    /// only one that shows one moment: the later ones were read while it ran.
+    private void assertRetained(List<StoredBackup> before) {
+        var kept = new BackupFolder(folder).list();
+        assertThat(kept)
+                .extracting(StoredBackup::id, StoredBackup::state)
+                .containsExactly(
+                        tuple(before.getFirst().id(), StoredBackup.State.COMPLETE),
+                        tuple(before.get(2).id(), StoredBackup.State.COMPLETE),
+                        tuple(before.getLast().id(), StoredBackup.State.THINNED));
+        assertThat(kept.getLast().items())
+                .extracting(BackupItem::name, item -> item.capture().method())
+                .containsExactly(tuple("web", Capture.Method.STOPPED));
     }
 
     private static void plansAVolumeAndAProject(LiveConsole window) {
