@@ -113,6 +113,7 @@ class PlanFileIT {
         window.click("#plan-cancel");
 
         Desktop.act(() -> window.shell().actions().run("planfile.open"));
+        window.click("#plan-unfold");
         window.awaitSaid("From a plan file saved on 2026-11-20 15:42.");
         assertThat(FxThread.ask(() -> window.node("#plan-run").isDisabled())).isFalse();
 
