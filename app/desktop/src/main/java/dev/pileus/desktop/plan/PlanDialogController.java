@@ -271,7 +271,7 @@ final class PlanDialogController {
 
     private void fold() {
         boolean open = host.detailsOpen().get();
-        unfold.setText(messages.text(open ? "plan.details.hide" : "plan.details"));
+        unfold.setText(messages.text(open ? "plan.details.hide" : "plan.details.show"));
         Widgets.show(unfold, shown != null && (stepsFold || !details.getChildren().isEmpty()));
         Widgets.show(steps, shown != null && (open || !stepsFold));
         Widgets.show(details, shown != null && open);
