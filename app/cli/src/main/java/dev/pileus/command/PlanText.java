@@ -21,10 +21,11 @@ final class PlanText {
         var sheet = plan.sheet(messages);
         var briefing = PlanBriefings.of(plan, sheet, image, messages);
         var paragraphs = new ArrayList<List<String>>();
-        paragraphs.add(List.of(sheet.title(), messages.text(briefing.headline())));
+        paragraphs.add(
+                List.of(sheet.title(), sheet.subtitle(), messages.text(briefing.headline())));
         paragraphs.add(BriefingText.lines(briefing, invocation));
         if (invocation.showsDetails() || !briefing.foldsSteps()) {
-            paragraphs.add(List.of(sheet.subtitle()));
+
             paragraphs.add(sheet.rows().isEmpty() ? List.of(sheet.nothing()) : table(sheet));
         }
         if (invocation.showsDetails()) {

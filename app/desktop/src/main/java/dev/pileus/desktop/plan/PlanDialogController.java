@@ -72,7 +72,7 @@ final class PlanDialogController {
     @FXML private VBox effects;
     @FXML private Label retryTitle;
     @FXML private Button unfold;
-    @FXML private VBox steps;
+
     @FXML private TableView<PlanSheet.Row> table;
     @FXML private TableColumn<PlanSheet.Row, PlanSheet.Row> subject;
     @FXML private TableColumn<PlanSheet.Row, PlanSheet.Row> action;
@@ -192,7 +192,7 @@ final class PlanDialogController {
     private void showThatItIsPlanned() {
         title.setText(messages.text("plan.computing"));
         run.setText("…");
-        List.of(effects, unfold, steps, details, acknowledgement, saved)
+        List.of(subtitle, effects, unfold, table, details, acknowledgement, saved)
                 .forEach(node -> Widgets.show(node, false));
     }
 
@@ -273,7 +273,7 @@ final class PlanDialogController {
         boolean open = host.detailsOpen().get();
         unfold.setText(messages.text(open ? "plan.details.hide" : "plan.details.show"));
         Widgets.show(unfold, shown != null && (stepsFold || !details.getChildren().isEmpty()));
-        Widgets.show(steps, shown != null && (open || !stepsFold));
+        Widgets.show(table, shown != null && (open || !stepsFold));
         Widgets.show(details, shown != null && open);
     }
 

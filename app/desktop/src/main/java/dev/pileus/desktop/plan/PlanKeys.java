@@ -56,8 +56,7 @@ final class PlanKeys {
 
     private void scroll(double distance) {
         var moved =
-                table.getParent().isVisible()
-                                && table.lookup(".virtual-flow") instanceof VirtualFlow<?> flow
+                table.isVisible() && table.lookup(".virtual-flow") instanceof VirtualFlow<?> flow
                         ? flow.scrollPixels(distance)
                         : 0;
         if (moved == 0 || Math.abs(distance) == ALL) {

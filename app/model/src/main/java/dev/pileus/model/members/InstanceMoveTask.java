@@ -49,6 +49,9 @@ record InstanceMoveTask(Move move, List<Remark> cautions)
                     Effect.of(Effect.Kind.DATA_LOST, Affected.of(key), "plan.effect.corrupted")
                             .certainIf(false)
                             .because(Phrase.of("plan.effect.why.rescue", move.from())));
+            if (move.manner() == Manner.RESCUED) {
+                effects.add(Effect.stopped(Affected.of(key)).because(move.pause()));
+            }
         } else if (move.manner() == Manner.RESTARTS
                 && risks.stream().noneMatch(StartRisk::isCertain)) {
             effects.add(Effect.restarts(Affected.of(key)));

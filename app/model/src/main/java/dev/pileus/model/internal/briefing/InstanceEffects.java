@@ -43,6 +43,12 @@ final class InstanceEffects {
                 case START, UNFREEZE -> {}
             }
         }
+        if (plan.force()) {
+            effects.replaceAll(effect ->
+                    effect.kind() == Kind.DATA_LOST
+                            ? effect
+                            : effect.because(Phrase.of("instances.effect.forced")));
+        }
         return effects;
     }
 

@@ -36,12 +36,15 @@ public final class PlanBriefings {
         var lines = new ArrayList<Briefing.Line>();
         ShownRemarks.of(obstacles, messages).stream().map(Briefing.Line::of).forEach(lines::add);
         lines.addAll(briefing.lines());
-        // The age of a backup stays in sight, even if it is no warning.
-        var notes = briefing.notes().stream().filter(note -> !backups.contains(note)).toList();
-        briefing.notes().stream()
-                .filter(backups::contains)
-                .map(Briefing.Line::of)
-                .forEach(lines::add);
+        // A verdict and the age of a backup stay in sight, even if they are no warnings.
+        var notes = new ArrayList<Remark>();
+        for (var note : briefing.notes()) {
+            if (backups.contains(note) || sheet.verdicts().contains(note)) {
+                lines.add(Briefing.Line.of(note));
+            } else {
+                notes.add(note);
+            }
+        }
         var head =
                 plan.isDestructive() && effects.isEmpty()
                         ? Remark.danger("effect.undeclared")

@@ -77,8 +77,8 @@ public record Briefing(
         int warnings = 0;
         for (var remark : ShownRemarks.of(others, messages)) {
             switch (remark.tone()) {
-                case NEUTRAL, ACCENT -> notes.add(remark);
-                case OK -> lines.add(withFoldedDetail(remark));
+                case NEUTRAL -> notes.add(remark);
+                case ACCENT, OK -> lines.add(withFoldedDetail(remark));
                 case CAUTION, DANGER -> {
                     lines.add(Line.of(remark));
                     warnings++;
