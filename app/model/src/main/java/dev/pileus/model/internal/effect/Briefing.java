@@ -21,9 +21,6 @@ import java.util.stream.Stream;
 public record Briefing(
         Tone tone, Phrase headline, Phrase detail, List<Line> lines, List<Remark> notes) {
 
-    private static final List<Tone> WORST_FIRST =
-            List.of(Tone.DANGER, Tone.CAUTION, Tone.ACCENT, Tone.NEUTRAL, Tone.OK);
-
     public Briefing {
         lines = List.copyOf(lines);
         notes = List.copyOf(notes);
@@ -35,7 +32,9 @@ public record Briefing(
     /// @param grounds what is shown on request
     public record Line(Remark remark, List<Remark> grounds, List<Effect> effects) {
 
-        public static final Comparator<Line> WORST_FIRST = Comparator.comparing(Line::rank);
+        /// Orders by colour alone, and leaves the order within a colour as it is.
+        public static final Comparator<Line> WORST_FIRST =
+                Comparator.comparing(line -> line.remark.tone(), Effect.WORST_TONE_FIRST);
 
         public static Line of(Remark remark) {
             return new Line(remark, List.of(), List.of());
@@ -53,17 +52,6 @@ public record Briefing(
         public Optional<Effect.Remedy> remedy() {
             return effects.stream().flatMap(effect -> effect.remedy().stream()).findFirst();
         }
-
-        /// Ranks a danger below the loss of data, and a caution below what stays down.
-        private Effect.Kind rank() {
-            var ofRemark =
-                    switch (remark.tone()) {
-                        case DANGER -> Effect.Kind.DATA_LOST;
-                        case CAUTION -> Effect.Kind.DOWN_UNTIL_RESTORE;
-                        case ACCENT, NEUTRAL, OK -> Effect.Kind.NOTE;
-                    };
-            return kind().orElse(ofRemark);
-        }
     }
 
     /// Arranges effects and remarks. A remark that is the ground of an effect is folded behind it;
@@ -74,14 +62,14 @@ public record Briefing(
         var others = remarks.stream().filter(remark -> !folded.contains(remark)).toList();
         var lines = new ArrayList<>(EffectTexts.lines(effects));
         var notes = new ArrayList<Remark>();
-        int warnings = 0;
+        var warnings = new ArrayList<Remark>();
         for (var remark : ShownRemarks.of(others, messages)) {
             switch (remark.tone()) {
                 case NEUTRAL -> notes.add(remark);
                 case ACCENT, OK -> lines.add(withFoldedDetail(remark));
                 case CAUTION, DANGER -> {
                     lines.add(Line.of(remark));
-                    warnings++;
+                    warnings.add(remark);
                 }
             }
         }
@@ -108,9 +96,7 @@ public record Briefing(
     }
 
     private static Optional<Tone> worstOf(List<Line> lines) {
-        return lines.stream()
-                .map(line -> line.remark().tone())
-                .min(Comparator.comparingInt(WORST_FIRST::indexOf));
+        return lines.stream().map(line -> line.remark().tone()).min(Effect.WORST_TONE_FIRST);
     }
 
     /// Returns whether the steps are folded. Without an effect, they are all that a plan can tell.

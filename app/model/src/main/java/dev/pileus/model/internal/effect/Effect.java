@@ -4,8 +4,10 @@ import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// One thing that a change does to users. Sentences are made from effects last, and plan files do
 /// not hold them.
@@ -19,6 +21,11 @@ public record Effect(
         Cause cause,
         List<Remark> grounds,
         Optional<Remedy> remedy) {
+
+    static final Comparator<Tone> WORST_TONE_FIRST =
+            Comparator.comparingInt(
+                    List.of(Tone.DANGER, Tone.CAUTION, Tone.ACCENT, Tone.NEUTRAL, Tone.OK)
+                            ::indexOf);
 
     public Effect {
         grounds = List.copyOf(grounds);
@@ -104,8 +111,12 @@ public record Effect(
         return new Effect(kind, certain, subject, cause, grounds, offered);
     }
 
-    /// Returns the colour. An outage that only may occur is amber; a possible loss stays red.
+    /// Returns the colour, which is never milder than that of a warning among the grounds. An
+    /// outage that only may occur is amber; a possible loss stays red.
     public Tone tone() {
-        return kind == Kind.DOWN && !certain ? Tone.CAUTION : kind.tone;
+        var own = kind == Kind.DOWN && !certain ? Tone.CAUTION : kind.tone;
+        return Stream.concat(Stream.of(own), grounds.stream().map(Remark::tone))
+                .min(WORST_TONE_FIRST)
+                .orElseThrow();
     }
 }

@@ -3,6 +3,7 @@ package dev.pileus.model.internal.effect;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -23,7 +24,8 @@ public final class EffectTexts {
     private static final Phrase NONE = Phrase.verbatim("");
 
     private static final Comparator<Effect> WORST_FIRST =
-            Comparator.comparing(Effect::kind)
+            Comparator.comparing(Effect::tone, Effect.WORST_TONE_FIRST)
+                    .thenComparing(Effect::kind)
                     .thenComparing(effect -> !effect.certain())
                     .thenComparing(effect -> effect.subject().type());
 
@@ -69,10 +71,14 @@ public final class EffectTexts {
         return effect.cause().statement() + (effect.certain() ? "" : ".may");
     }
 
-    /// Counts the subjects of each kind of effect, the worst first, and then the other warnings.
-    static Phrase headline(List<Effect> effects, int warnings) {
+    /// Counts the subjects of each kind of effect, the worst first. The first danger among the
+    /// other warnings is quoted after the red effects; mere cautions are counted.
+    ///
+    /// @param warnings the worst first
+    static Phrase headline(List<Effect> effects, List<Remark> warnings) {
         var notable = effects.stream().filter(effect -> effect.kind() != Effect.Kind.NOTE).toList();
         var sentences = new ArrayList<Phrase>();
+        int red = 0;
         for (var alike : grouped(notable, EffectTexts::headlineKey)) {
             var counts =
                     grouped(alike, effect -> effect.subject().type()).stream()
@@ -81,10 +87,12 @@ public final class EffectTexts {
                             .orElseThrow();
             var sentence = Phrase.of(headlineKey(alike.getFirst()), counts, subjects(alike).size());
             sentences.add(new Phrase.Told(new Capitalized(sentence)));
+            red += alike.getFirst().tone() == Tone.DANGER ? 1 : 0;
         }
-        if (warnings > 0) {
-            boolean lasting = notable.stream().anyMatch(effect -> effect.kind().isLasting());
-            sentences.add(lasting ? sentences.size() : 0, Phrase.of("effect.warnings", warnings));
+        if (!warnings.isEmpty() && warnings.getFirst().tone() == Tone.DANGER) {
+            sentences.add(red, warnings.getFirst().headline());
+        } else if (!warnings.isEmpty()) {
+            sentences.add(Phrase.of("effect.warnings", warnings.size()));
         }
         return sentences.isEmpty() ? NONE : new Phrase.Joined(" ", sentences);
     }

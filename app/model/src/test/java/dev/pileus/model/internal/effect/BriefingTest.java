@@ -49,6 +49,9 @@ class BriefingTest {
 
         assertThat(lines(briefing)).containsExactly("It fails.", "a restarts");
         assertThat(briefing.lines().getLast().grounds()).containsExactly(claimed);
+        assertThat(briefing.lines().getLast().remark().tone()).isEqualTo(Tone.CAUTION);
+        assertThat(ENGLISH.text(briefing.headline()))
+                .isEqualTo("It fails. 1 instance is interrupted.");
         assertThat(briefing.notes()).containsExactly(note);
         assertThat(briefing.tone()).isEqualTo(Tone.DANGER);
     }
