@@ -31,9 +31,7 @@ final class ClusterEffects {
         var removal = plan.removal();
         var member = Type.MEMBER.named(removal.member());
         if (removal.answers()) {
-            return List.of(
-                    Effect.of(Kind.DATA_LOST, member, "members.effect.storage")
-                            .because(Phrase.of("members.effect.storage.reason")));
+            return List.of(remains(member).because(Phrase.of("members.effect.storage")));
         }
         boolean leftOut = OwnWork.of(image).isLeftOut(removal.member());
         var advice = Phrase.of(leftOut ? "repair.effect.save" : "members.effect.start");

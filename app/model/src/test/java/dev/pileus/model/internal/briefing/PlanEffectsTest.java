@@ -99,7 +99,7 @@ class PlanEffectsTest {
         scene.running("m4", "web");
 
         assertThat(effects(new MemberRequest.Remove("m4")))
-                .anyMatch(line -> line.startsWith("DATA_LOST The local storage of m4 is deleted"))
+                .anyMatch(line -> line.matches("DATA_LOST .* m4 may be lost.*storage is deleted.*"))
                 .anyMatch(line -> line.startsWith("RESTARTS web"));
     }
 
