@@ -1,6 +1,7 @@
 package dev.pileus.model.internal.briefing;
 
 import dev.pileus.api.Instance;
+import dev.pileus.model.internal.apart.ApartBreaks;
 import dev.pileus.model.internal.effect.Affected;
 import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.effect.Effect.Kind;
@@ -32,6 +33,7 @@ import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -192,6 +194,9 @@ public final class MaintenanceEffects {
                         .sorted()
                         .limit(MOST_TRIED)
                         .filter(member -> servesOn(instance, member))
+                        .filter(member ->
+                                ApartBreaks.ofMoves(image, Map.of(InstanceKey.of(instance), member))
+                                        .isEmpty())
                         .findFirst();
     }
 
