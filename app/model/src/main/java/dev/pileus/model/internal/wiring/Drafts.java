@@ -32,9 +32,9 @@ public final class Drafts {
             ClusterImage image,
             PlanningContext context) {
         var draft = isReviewed ? typed(request, image, context) : request.draft(image, context);
-        var refusal = new KnownRefusals(image).of(request).findFirst();
+        var refusal = new KnownRefusals(image).of(request, draft).findFirst();
         if (refusal.isPresent() && draft.obstacles().isEmpty()) {
-            return new RefusedPlan(draft, refusal.get(), false);
+            return new RefusedPlan(draft, refusal.get(), true);
         }
         return switch (request) {
             case MemberRequest.Evacuate(var member, _) ->

@@ -2,10 +2,12 @@ package dev.pileus.model.internal.wiring;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
+import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.instances.PowerChange.Power;
 import dev.pileus.model.internal.forecast.start.MaintenanceForecast;
 import dev.pileus.model.internal.forecast.start.StartForecast;
 import dev.pileus.model.internal.forecast.start.StartRisk;
+import dev.pileus.model.internal.members.MemberMaintenance;
 import dev.pileus.model.internal.state.Availability;
 import dev.pileus.model.members.CautionTexts;
 import dev.pileus.model.plan.Caution;
@@ -27,16 +29,15 @@ import java.util.stream.Stream;
 /// Finds the steps of a released request that a fault which Health reports is certain to fail.
 /// Reads the same facts as Health, but not its findings, so a mute has no effect here.
 record KnownRefusals(ClusterImage image) {
-    Stream<Remark> of(ChangeRequest request) {
+    Stream<Remark> of(ChangeRequest request, PlannedChange draft) {
         var forecaster = Forecaster.INSTANCE;
         return switch (request) {
+            case MemberRequest _ when draft instanceof MemberMaintenance typed ->
+                    of(typed.forecast());
             case MemberRequest.Evacuate(var member, var mode) ->
                     of(forecaster.evacuation(image, member, mode, ""));
             case MemberRequest.Restore(var member, var mode, _) ->
                     of(forecaster.restore(image, member, mode, ""));
-            case MemberRequest.Remove(var member) ->
-                    forecaster.removal(image, member, "").evacuation().stream()
-                            .flatMap(evacuation -> among(evacuation.failures()));
             case InstanceRequest.ChangePower change when change.power() == Power.RESTART ->
                     ofStarts(instances(request));
             case InstanceRequest.ChangePower change when change.power() == Power.START ->
