@@ -122,11 +122,9 @@ public final class PlacementKeys {
                         .projects()
                         .placementGroups(restored.project())
                         .containsKey(group)) {
-            context.readBack()
-                    .found(
-                            ResultFinding.differs(
-                                    Phrase.of("restore.reference.unplaced", title),
-                                    Phrase.of("restore.reference.placement", group)));
+            var harm = Phrase.of("effect.sentence", Phrase.of("restore.reference.unplaced", title));
+            var advice = Phrase.of("restore.reference.placement", group);
+            context.readBack().note(new Phrase.Joined(" ", List.of(harm, advice)));
         }
     }
 
