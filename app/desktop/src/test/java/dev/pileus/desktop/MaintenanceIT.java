@@ -144,6 +144,7 @@ class MaintenanceIT {
             Desktop.photograph(window.scene(), "plan-nowhere");
             robot.clickOn("#plan-run");
             finish(window, "m3", MemberStatus.ONLINE);
+            window.awaitSaid("Should run");
             Desktop.photograph(window.scene(), "evacuation-failed");
             assertThat(incus.client("list", "-c", "nsL", "-f", "csv"))
                     .isEqualToIgnoringWhitespace("stuck,STOPPED,m3");

@@ -81,6 +81,14 @@ public final class ExpectedInstance implements Postcondition {
         return Phrase.of("readback.expect." + kind, title(), targets(), goal.from());
     }
 
+    public static ResultFinding leftStopped(InstanceKey key) {
+        return ResultFinding.differs(
+                        Phrase.of("readback.leftStopped", key.title()),
+                        Phrase.of("readback.leftStopped.remedy"))
+                .about(key.project(), key.name())
+                .downIf(true);
+    }
+
     @Override
     public ResultFinding attribute(ResultFinding finding) {
         var key = goal.key();
@@ -174,11 +182,7 @@ public final class ExpectedInstance implements Postcondition {
         terms.judged().accept(goal.key(), Optional.of(new InstanceGoal.Judgement(instance, match)));
         return switch (match) {
             case AS_PLANNED -> ResultFinding.holds();
-            case LEFT_STOPPED ->
-                    ResultFinding.differs(
-                                    Phrase.of("readback.leftStopped", title()),
-                                    Phrase.of("readback.leftStopped.remedy"))
-                            .downIf(true);
+            case LEFT_STOPPED -> leftStopped(goal.key());
             case STILL_RUNS -> ResultFinding.noted(Phrase.of("readback.stillRuns", title(), at));
             case ELSEWHERE, NOT_MOVED -> {
                 boolean stays = match == Match.NOT_MOVED;

@@ -8,6 +8,7 @@ import dev.pileus.model.change.PlanSheet.State;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.instances.PowerChange;
+import dev.pileus.model.internal.expected.ExpectedInstance;
 import dev.pileus.model.internal.expected.ExpectedMaintenance;
 import dev.pileus.model.internal.expected.InstanceGoal.Judgement;
 import dev.pileus.model.internal.forecast.start.MaintenanceForecast;
@@ -167,6 +168,9 @@ public record MemberMaintenance(
 
         var attempt = MaintenanceAttempt.run(context, forecast);
         if (!attempt.result().isDone()) {
+            attempt.result()
+                    .leftStopped()
+                    .forEach(left -> readBack.found(ExpectedInstance.leftStopped(left.instance())));
             return outcome(attempt, true);
         }
         took.set(Duration.ofNanos(System.nanoTime() - begun));
