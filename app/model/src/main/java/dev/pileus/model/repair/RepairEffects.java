@@ -1,7 +1,6 @@
 package dev.pileus.model.repair;
 
 import dev.pileus.model.internal.effect.Affected;
-import dev.pileus.model.internal.effect.Affected.Type;
 import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.effect.Effect.Kind;
 import dev.pileus.model.internal.ties.LocalVolume;
@@ -37,7 +36,7 @@ final class RepairEffects {
                         ? Phrase.of("repair.effect.instances")
                         : Phrase.verbatim("");
         return members.stream()
-                .map(Type.MEMBER::named)
+                .map(Affected.Type.MEMBER::named)
                 .map(member -> Effect.of(Kind.RESTARTS, member, "repair.effect.daemon"))
                 .map(effect -> effect.because(reason).withGrounds(grounds))
                 .toList();
@@ -59,7 +58,7 @@ final class RepairEffects {
                     var name = pool.name() + "/" + volume.name() + " · " + member;
                     effects.add(
                             givenUp(
-                                    Type.VOLUME.named(
+                                    Affected.Type.VOLUME.named(
                                             new InstanceKey(volume.project(), name).title())));
                 }
             }
@@ -68,7 +67,7 @@ final class RepairEffects {
                 || image.isRestricted()
                 || !image.isCurrent(Part.INSTANCES)
                 || !image.isCurrent(Part.POOLS)) {
-            effects.add(givenUp(Type.MEMBER.named(member)).certainIf(false));
+            effects.add(givenUp(Affected.Type.MEMBER.named(member)).certainIf(false));
         }
         return effects;
     }

@@ -5,7 +5,6 @@ import dev.pileus.model.access.TrustedClient;
 import dev.pileus.model.certificates.CertificateChange;
 import dev.pileus.model.internal.edits.SharedEdit;
 import dev.pileus.model.internal.effect.Affected;
-import dev.pileus.model.internal.effect.Affected.Type;
 import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.effect.Effect.Kind;
 import dev.pileus.model.internal.members.RemovalPlan;
@@ -29,7 +28,7 @@ final class ClusterEffects {
     /// Returns the effects of a removal, without those of its evacuation.
     static List<Effect> of(RemovalPlan plan, ClusterImage image) {
         var removal = plan.removal();
-        var member = Type.MEMBER.named(removal.member());
+        var member = Affected.Type.MEMBER.named(removal.member());
         if (removal.answers()) {
             return List.of(remains(member).because(Phrase.of("members.effect.storage")));
         }
@@ -37,7 +36,7 @@ final class ClusterEffects {
         var advice = Phrase.of(leftOut ? "repair.effect.save" : "members.effect.start");
         var rescuable = removal.rescuable().stream().map(Affected::of).toList();
         var lost = new ArrayList<>(plan.destroys(image).stream().map(Affected::of).toList());
-        plan.images().forEach(name -> lost.add(Type.IMAGE.named(name)));
+        plan.images().forEach(name -> lost.add(Affected.Type.IMAGE.named(name)));
         // The dangers of a forced removal are the lists of these losses.
         var grounds =
                 plan.cautions().stream().filter(remark -> remark.tone() == Tone.DANGER).toList();
@@ -62,10 +61,13 @@ final class ClusterEffects {
             var name = subject.name();
             effects.add(
                     switch (subject) {
-                        case Entity.Image _ -> Effect.deleted(Type.IMAGE.named(name));
-                        case Entity.StoragePool _ -> remains(Type.POOL.named(name));
+                        case Entity.Image _ -> Effect.deleted(Affected.Type.IMAGE.named(name));
+                        case Entity.StoragePool _ -> remains(Affected.Type.POOL.named(name));
                         default ->
-                                Effect.of(Kind.NOTE, Type.DEFINITION.named(name), "effect.deleted");
+                                Effect.of(
+                                        Kind.NOTE,
+                                        Affected.Type.DEFINITION.named(name),
+                                        "effect.deleted");
                     });
             if (ResourceKinds.of(subject).orElse(null) instanceof ListenerKind<?, ?> kind) {
                 effects.addAll(kind.closedPorts(subject, List.of(), image));
@@ -99,7 +101,7 @@ final class ClusterEffects {
     }
 
     private static Effect cutOff(String client) {
-        return Effect.of(Kind.DOWN, Type.CLIENT.named(client), "effect.cutOff");
+        return Effect.of(Kind.DOWN, Affected.Type.CLIENT.named(client), "effect.cutOff");
     }
 
     private static Effect remains(Affected place) {

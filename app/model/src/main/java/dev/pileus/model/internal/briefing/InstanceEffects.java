@@ -7,7 +7,6 @@ import dev.pileus.model.instances.InstanceDeletion;
 import dev.pileus.model.instances.InstanceEdit;
 import dev.pileus.model.instances.PowerChange;
 import dev.pileus.model.internal.effect.Affected;
-import dev.pileus.model.internal.effect.Affected.Type;
 import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.effect.Effect.Kind;
 import dev.pileus.model.internal.instances.copies.CopyRequest;
@@ -58,7 +57,8 @@ final class InstanceEffects {
         for (var instance : plan.instances()) {
             effects.add(Effect.deleted(Affected.of(instance.key())));
             for (var volume : instance.volumes()) {
-                effects.add(Effect.deleted(Type.VOLUME.named(volume)).withGrounds(grounds));
+                effects.add(
+                        Effect.deleted(Affected.Type.VOLUME.named(volume)).withGrounds(grounds));
             }
         }
         return effects;
@@ -68,7 +68,7 @@ final class InstanceEffects {
         var subjects =
                 Stream.concat(
                         plan.instances().stream().map(Affected::of),
-                        plan.volumes().stream().map(Type.VOLUME::named));
+                        plan.volumes().stream().map(Affected.Type.VOLUME::named));
         var losses =
                 switch (plan.kind()) {
                     case REVERT -> subjects.map(InstanceEffects::reverted);
@@ -136,6 +136,6 @@ final class InstanceEffects {
     }
 
     private static Affected snapshot(String owner, String name) {
-        return Type.SNAPSHOT.named(owner + "/" + name);
+        return Affected.Type.SNAPSHOT.named(owner + "/" + name);
     }
 }

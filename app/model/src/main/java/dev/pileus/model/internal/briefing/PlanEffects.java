@@ -15,7 +15,6 @@ import dev.pileus.model.instances.PowerChange;
 import dev.pileus.model.internal.definitions.ResourceDeletion;
 import dev.pileus.model.internal.edits.SharedEdit;
 import dev.pileus.model.internal.effect.Affected;
-import dev.pileus.model.internal.effect.Affected.Type;
 import dev.pileus.model.internal.effect.Affecting;
 import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.effect.Effect.Kind;
@@ -76,18 +75,19 @@ public final class PlanEffects {
                     List.of(
                             Effect.of(
                                     Kind.NOTE,
-                                    Type.DEFINITION.named(plan.before().orElseThrow().name()),
+                                    Affected.Type.DEFINITION.named(
+                                            plan.before().orElseThrow().name()),
                                     "effect.deleted"));
             case SharedEdit plan -> ClusterEffects.of(plan, image);
             case CertificateChange plan -> ClusterEffects.of(plan, image);
             case ClientRevocation plan -> ClusterEffects.of(plan);
             case DefinitionPlan plan ->
                     plan.wanted().wiped().stream()
-                            .map(Type.DISK::named)
+                            .map(Affected.Type.DISK::named)
                             .map(disk -> Effect.of(Kind.DATA_LOST, disk, "effect.erased"))
                             .toList();
             case ExportPlan plan when plan.replaces() ->
-                    List.of(Effect.overwritten(Type.FILE.named(plan.file().toString())));
+                    List.of(Effect.overwritten(Affected.Type.FILE.named(plan.file().toString())));
             case RaftNodeRemoval _ ->
                     List.of(Effect.of(Kind.DATA_CHANGED, Affected.DATABASE, "repair.effect.node"));
             default -> List.of();

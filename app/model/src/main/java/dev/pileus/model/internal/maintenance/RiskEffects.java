@@ -1,7 +1,6 @@
 package dev.pileus.model.internal.maintenance;
 
 import dev.pileus.model.internal.effect.Affected;
-import dev.pileus.model.internal.effect.Affected.Type;
 import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.effect.Effect.Kind;
 import dev.pileus.model.internal.effect.EffectTexts;
@@ -64,12 +63,22 @@ public record RiskEffects(Kind outage, Set<InstanceKey> stopped) {
         return switch (risk.hazard()) {
             case FORWARD_STAYS ->
                     ports(name, risk.cause().arguments().get(1))
-                            .map(port -> Effect.of(outage, Type.PORT.named(port), "effect.silent"));
+                            .map(port ->
+                                    Effect.of(
+                                            outage,
+                                            Affected.Type.PORT.named(port),
+                                            "effect.silent"));
             case PROXY_LEAVES ->
-                    single(outage, Type.PORT, name.replaceFirst("^tcp:", ""), "effect.silent");
-            case ROUTE_LEAVES -> single(outage, Type.NETWORK, name, "effect.silent");
-            case NEIGHBOURS -> single(outage, Type.NETWORK, name, "plan.effect.neighbours");
-            case FORWARDS_UNREAD -> single(outage, Type.NETWORK, name, "plan.effect.forwards");
+                    single(
+                            outage,
+                            Affected.Type.PORT,
+                            name.replaceFirst("^tcp:", ""),
+                            "effect.silent");
+            case ROUTE_LEAVES -> single(outage, Affected.Type.NETWORK, name, "effect.silent");
+            case NEIGHBOURS ->
+                    single(outage, Affected.Type.NETWORK, name, "plan.effect.neighbours");
+            case FORWARDS_UNREAD ->
+                    single(outage, Affected.Type.NETWORK, name, "plan.effect.forwards");
             case OTHER_VOLUME -> ofInstances(risk, Kind.DATA_CHANGED, "plan.effect.otherData");
             case IDMAP_TAKEN -> ofInstances(risk, Kind.LESS_MARGIN, "plan.effect.isolation");
             default -> ofInstances(risk, outage, "effect.disrupted");
@@ -81,9 +90,9 @@ public record RiskEffects(Kind outage, Set<InstanceKey> stopped) {
         var kind = stopped.containsAll(risk.instances()) ? outage : Kind.RESTARTS;
         return switch (risk.hazard()) {
             case REPLICAS_OUTAGE, REPLICAS_UNPROVEN, REPLICAS_UNASKED ->
-                    single(kind, Type.SERVICE, service, "plan.effect.service");
+                    single(kind, Affected.Type.SERVICE, service, "plan.effect.service");
             case SHARES_MEMBER, SHARES_DOMAIN ->
-                    single(Kind.LESS_MARGIN, Type.SERVICE, service, "plan.effect.meet");
+                    single(Kind.LESS_MARGIN, Affected.Type.SERVICE, service, "plan.effect.meet");
             default -> Stream.empty();
         };
     }
@@ -117,7 +126,8 @@ public record RiskEffects(Kind outage, Set<InstanceKey> stopped) {
                 .map(port -> host + ":" + port.strip() + protocol);
     }
 
-    private static Stream<Effect> single(Kind kind, Type type, String name, String statement) {
+    private static Stream<Effect> single(
+            Kind kind, Affected.Type type, String name, String statement) {
         return Stream.of(Effect.of(kind, type.named(name), statement));
     }
 

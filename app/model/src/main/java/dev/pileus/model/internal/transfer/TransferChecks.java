@@ -5,7 +5,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.model.internal.backup.restore.ImportLimits;
 import dev.pileus.model.internal.backup.restore.TargetCheck;
-import dev.pileus.model.internal.effect.Affected.Type;
+import dev.pileus.model.internal.effect.Affected;
 import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.instances.copies.DeviceFilters;
 import dev.pileus.model.internal.references.PlacementKeys;
@@ -128,7 +128,7 @@ final class TransferChecks {
                     title,
                     "security.protection.start");
             warn(
-                    Effect.restarts(Type.INSTANCE.named(title)),
+                    Effect.restarts(Affected.Type.INSTANCE.named(title)),
                     Remark.caution("copies.stops", title));
             cautions.addAll(ShutdownLimit.remarks(List.of(ShutdownLimit.forDiskWork(instance))));
         }
@@ -138,9 +138,12 @@ final class TransferChecks {
                         title));
         warnOfAny(survey.original().backups(), "copies.backups");
         effects.add(
-                Effect.of(Effect.Kind.NOTE, Type.INSTANCE.named(title), "transfer.effect.moves"));
+                Effect.of(
+                        Effect.Kind.NOTE,
+                        Affected.Type.INSTANCE.named(title),
+                        "transfer.effect.moves"));
         if (survey.deletes()) {
-            deletes(Type.BACKUP, title, survey.original().backups());
+            deletes(Affected.Type.BACKUP, title, survey.original().backups());
         }
         checkVolumes();
     }
@@ -170,7 +173,7 @@ final class TransferChecks {
         if (names == null) {
             cautions.add(Remark.caution("transfer.volume.backups.unread", volume));
         } else if (!names.isEmpty()) {
-            deletes(Type.BACKUP, volume, names);
+            deletes(Affected.Type.BACKUP, volume, names);
             cautions.add(
                     Remark.caution("transfer.volume.backups", volume, String.join(", ", names)));
         }
@@ -216,7 +219,7 @@ final class TransferChecks {
                         ? Effect.Kind.DATA_CHANGED
                         : Effect.Kind.DATA_LOST;
         warn(
-                Effect.of(kind, Type.INSTANCE.named(title), "effect.overwritten"),
+                Effect.of(kind, Affected.Type.INSTANCE.named(title), "effect.overwritten"),
                 Remark.caution("transfer.refresh.overwrites", title));
         if (!isCopy) {
             askForOriginal(earlier);
@@ -224,7 +227,7 @@ final class TransferChecks {
         }
         var deleted = earlier.snapshotsMissingIn(survey.original());
         warnOfAny(deleted, "transfer.refresh.snapshots");
-        deletes(Type.SNAPSHOT, title, deleted);
+        deletes(Affected.Type.SNAPSHOT, title, deleted);
         if (CopyMarker.wasStarted(instance, copy)) {
             cautions.addFirst(Remark.danger("transfer.refresh.started", title));
             losses.add(Phrase.of("transfer.refresh.consent", title));
@@ -258,7 +261,7 @@ final class TransferChecks {
                 title,
                 "security.protection.delete");
         askForOriginal(there);
-        deletes(Type.BACKUP, title, there.backups());
+        deletes(Affected.Type.BACKUP, title, there.backups());
         if (!there.backups().isEmpty()) {
             cautions.add(
                     Remark.caution(
@@ -276,8 +279,8 @@ final class TransferChecks {
         cautions.addFirst(Remark.danger("transfer.back.loses", title, survey.originalTitle()));
         losses.add(Phrase.of("transfer.back.consent", title));
         askForSnapshots(there.snapshotsMissingIn(survey.original()));
-        effects.add(Effect.overwritten(Type.INSTANCE.named(title)));
-        deletes(Type.SNAPSHOT, title, there.snapshotsMissingIn(survey.original()));
+        effects.add(Effect.overwritten(Affected.Type.INSTANCE.named(title)));
+        deletes(Affected.Type.SNAPSHOT, title, there.snapshotsMissingIn(survey.original()));
     }
 
     private void askForSnapshots(List<String> names) {
@@ -384,7 +387,7 @@ final class TransferChecks {
         }
     }
 
-    private void deletes(Type type, String owner, List<String> names) {
+    private void deletes(Affected.Type type, String owner, List<String> names) {
         names.forEach(name -> effects.add(Effect.deleted(type.named(owner + "/" + name))));
     }
 
