@@ -39,8 +39,7 @@ class BriefingsIT {
                 window.clickCard("m1");
                 window.awaitSaid("Only with an outage.");
                 window.awaitSaid("192.0.2.10:80 stops answering");
-                Desktop.act(() ->
-                        ((ScrollPane) window.node(".inspector-tabs .scroll-pane")).setVvalue(0.7));
+
                 window.photograph("briefing-verdict");
                 Desktop.act(() -> shell.selection().clear());
 
@@ -60,7 +59,7 @@ class BriefingsIT {
     }
 
     private static void assertShortPlan(LiveConsole window) {
-        window.awaitSaid("1 instance and 1 port go down.");
+        window.awaitSaid("1 instance and 1 port go down until the restore.");
         assertThat(window.saidIn("#plan-effects"))
                 .containsSubsequence("db stays stopped", "192.0.2.10:80 stops answering");
         var text = String.join(" ", window.saidIn("#plan-dialog"));

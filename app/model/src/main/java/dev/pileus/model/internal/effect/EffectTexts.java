@@ -6,6 +6,7 @@ import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,6 +21,9 @@ public final class EffectTexts {
 
     /// The most lines for one statement. With more reasons it gets one line, and they are folded.
     private static final int MOST_REASONS = 3;
+
+    /// A headline has more sentences only for a further kind of lasting harm.
+    private static final int USUAL_SENTENCES = 2;
 
     private static final Phrase NONE = Phrase.verbatim("");
 
@@ -79,7 +83,15 @@ public final class EffectTexts {
         var notable = effects.stream().filter(effect -> effect.kind() != Effect.Kind.NOTE).toList();
         var sentences = new ArrayList<Phrase>();
         int red = 0;
+        var named = EnumSet.noneOf(Effect.Kind.class);
         for (var alike : grouped(notable, EffectTexts::headlineKey)) {
+            var kind = alike.getFirst().kind();
+            boolean essential =
+                    kind.isLasting() && (alike.getFirst().certain() || !named.contains(kind));
+            if (sentences.size() >= USUAL_SENTENCES && !essential) {
+                continue;
+            }
+            named.add(kind);
             var counts =
                     grouped(alike, effect -> effect.subject().type()).stream()
                             .map(EffectTexts::count)
@@ -107,9 +119,7 @@ public final class EffectTexts {
     }
 
     private static String headlineKey(Effect effect) {
-        var kind =
-                effect.kind() == Effect.Kind.DOWN_UNTIL_RESTORE ? Effect.Kind.DOWN : effect.kind();
-        return "effect.headline." + kind + (effect.certain() ? "" : ".may");
+        return "effect.headline." + effect.kind() + (effect.certain() ? "" : ".may");
     }
 
     private static Phrase count(List<Effect> ofType) {

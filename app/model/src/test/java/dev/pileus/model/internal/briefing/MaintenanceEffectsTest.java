@@ -74,7 +74,7 @@ class MaintenanceEffectsTest {
         assertThat(lines).filteredOn(line -> line.endsWith("restart")).hasSize(1);
         assertThat(briefing.tone()).isEqualTo(Tone.CAUTION);
         var text = ENGLISH.text(briefing.headline()) + " " + String.join(" ", lines);
-        assertThat(text).contains("1 instance and 1 port go down.");
+        assertThat(text).contains("1 instance and 1 port go down until the restore.");
         assertThat(text.split(" +")).as(text).hasSizeLessThanOrEqualTo(90);
     }
 

@@ -31,7 +31,7 @@ class BriefingTest {
                 .containsExactly(
                         "c is deleted", "b stays stopped", "Mind.", "a, d restart", "Fine.");
         assertThat(ENGLISH.text(briefing.headline()))
-                .startsWith("Data of 1 instance is lost. 1 instance goes down.");
+                .isEqualTo("Data of 1 instance is lost. 1 instance goes down.");
         assertThat(briefing.tone()).isEqualTo(Tone.DANGER);
     }
 
