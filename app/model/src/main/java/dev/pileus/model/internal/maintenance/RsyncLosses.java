@@ -20,6 +20,8 @@ public final class RsyncLosses {
     /// The drivers that send their own stream to a pool of the same driver.
     public static final Set<String> STREAMING = Set.of("btrfs", "zfs", "ceph");
 
+    public static final Remark CAUTION = Remark.caution("transfer.move.rsync");
+
     private RsyncLosses() {}
 
     /// Returns the effect of an evacuation on an instance that may leave its member.
@@ -49,14 +51,13 @@ public final class RsyncLosses {
                 || !new InternalCapabilities(image.server()).migratesWithRsync()) {
             return Optional.empty();
         }
-        var subject = Affected.of(InstanceKey.of(instance));
-        var grounds =
-                List.of(
-                        Remark.caution("plan.effect.rsync.why"),
-                        Remark.caution("transfer.move.rsync"));
-        return Optional.of(
-                Effect.of(Effect.Kind.DATA_CHANGED, subject, "plan.effect.rsync")
-                        .certainIf(false)
-                        .withGrounds(grounds));
+        return Optional.of(of(Affected.of(InstanceKey.of(instance))));
+    }
+
+    /// Returns the effect on a container that is known to be sent with rsync.
+    public static Effect of(Affected container) {
+        return Effect.of(Effect.Kind.DATA_CHANGED, container, "plan.effect.rsync")
+                .certainIf(false)
+                .withGrounds(List.of(Remark.caution("plan.effect.rsync.why"), CAUTION));
     }
 }

@@ -8,6 +8,7 @@ import dev.pileus.model.internal.backup.restore.TargetCheck;
 import dev.pileus.model.internal.effect.Affected;
 import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.instances.copies.DeviceFilters;
+import dev.pileus.model.internal.maintenance.RsyncLosses;
 import dev.pileus.model.internal.references.PlacementKeys;
 import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.internal.state.ShutdownLimit;
@@ -112,7 +113,7 @@ final class TransferChecks {
         var title = survey.originalTitle();
 
         if (survey.mode() != Mode.ARCHIVE && survey.serversLoseMetadata()) {
-            cautions.add(Remark.caution("transfer.move.rsync"));
+            warn(RsyncLosses.of(Affected.Type.INSTANCE.named(title)), RsyncLosses.CAUTION);
         }
         refuseIf(
                 Flags.isOn(instance.setting("security.protection.delete")),
