@@ -10,6 +10,7 @@ import dev.pileus.model.internal.steps.PlanRuns;
 import dev.pileus.model.internal.wiring.Contexts;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.planfile.PlanFile.Consequence;
+import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
@@ -67,7 +68,12 @@ public final class PlanApplication {
     ///
     /// @param messages the language of the differences
     public ReopenedPlan plan(ClusterImage image, PlanningContext context, Messages messages) {
-        return plan(Contexts.facts(image, context), messages);
+        var facts = Contexts.facts(image, context);
+        var reopened = plan(facts, messages);
+        // Programs get the released view of an evacuation, a restore or a removal.
+        return file.request() instanceof MemberRequest request
+                ? new ReopenedPlan(Requests.plan(request, facts), reopened.objections(), this)
+                : reopened;
     }
 
     ReopenedPlan plan(PlanFacts facts, Messages messages) {

@@ -46,11 +46,6 @@ public record RecordedBackupPlan(
     }
 
     @Override
-    public boolean isNoticed() {
-        return forecast.stream().anyMatch(RetentionDecision::removes);
-    }
-
-    @Override
     public PlanSheet sheet(Messages messages) {
         return backup.preview()
                 .sheet(messages, retention.policy().keepsAll() ? "" : afterwards(messages));
