@@ -22,18 +22,11 @@ public record RollbackPlan(StepPlan draft, LaterSnapshots need, LaterSnapshots.F
         implements StepPlan, PlanWrapper, Identifying {
 
     /// Returns the draft itself, unless it restores a snapshot on such a pool.
-    ///
-    /// @param isReviewed false for a program, which gets the released plan unless it has read that
-    ///   later snapshots are in the way
-    public static PlannedChange of(
-            ChangeRequest request, boolean isReviewed, PlannedChange draft, PlanFacts facts) {
+    public static PlannedChange of(ChangeRequest request, PlannedChange draft, PlanFacts facts) {
         var need = LaterSnapshots.of(request, facts.image()).orElse(null);
-        if (need == null || !(draft instanceof StepPlan restore)) {
-            return draft;
-        }
-        var later = facts.find(need).orElse(LaterSnapshots.Found.NONE);
-        return isReviewed || !later.names().isEmpty()
-                ? new RollbackPlan(restore, need, later)
+        return need != null && draft instanceof StepPlan restore
+                ? new RollbackPlan(
+                        restore, need, facts.find(need).orElse(LaterSnapshots.Found.NONE))
                 : draft;
     }
 

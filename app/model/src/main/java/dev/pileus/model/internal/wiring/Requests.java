@@ -102,7 +102,7 @@ public final class Requests {
                         known instanceof MemberRequest || known instanceof InstanceRequest.Move;
                 var image = stops ? ReplicaReadiness.inform(facts) : facts.image();
                 var draft = Drafts.of(known, isReviewed, image, Contexts.plain(facts));
-                return RollbackPlan.of(known, isReviewed, draft, facts);
+                return RollbackPlan.of(known, draft, facts);
             }
             // A program's own request may pass the context on to a released entry point.
             var context = Contexts.of(facts);

@@ -10,7 +10,6 @@ import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.definitions.VolumeChange;
-import dev.pileus.model.instances.InstanceEdit;
 import dev.pileus.model.internal.briefing.Briefings;
 import dev.pileus.model.internal.instances.copies.CopyRequest;
 import dev.pileus.model.internal.planning.PlanFacts;
@@ -142,14 +141,6 @@ class RollbackPlanTest {
         return server.requests().stream().anyMatch(request -> request.startsWith("PUT"));
     }
 
-    @Test
-    void aProgramThatHasReadNothingGetsTheReleasedPlan() {
-        pool("zfs", "true", "");
-
-        assertThat(revert("s1").plan(image, PlanningContext.of("")))
-                .isInstanceOf(InstanceEdit.class);
-    }
-
     private PlanRequest remedy(PlannedChange plan) {
         return Briefings.of(plan, image).lines().stream()
                 .flatMap(line -> line.remedy().stream())
@@ -164,7 +155,8 @@ class RollbackPlanTest {
         var data = VolumeChange.fresh("default", "data", "", "filesystem").on("m1");
         try (var client = server.client()) {
             var facts = Contexts.listed(image, "fast", List.of(data)).with(need, need.read(client));
-            return Planner.plan(Requests.of(request), facts);
+            // The command line and plan files pass the facts through the released context.
+            return request.plan(image, Contexts.of(facts));
         }
     }
 
