@@ -38,7 +38,7 @@ final class RequestHarms {
     /// A harm, with the words for it in the first sentence of a headline.
     enum Harm {
         LOSS("lost", "失われ"),
-        CHANGE("change", "変わ"),
+        CHANGE("Data of", "のデータが変わ"),
         OUTAGE("down", "止ま"),
         INTERRUPTION("interrupted", "中断"),
         NONE("", "");
