@@ -31,7 +31,7 @@ class BriefingTest {
                 .containsExactly(
                         "c is deleted", "b stays stopped", "Mind.", "a, d restart", "Fine.");
         assertThat(ENGLISH.text(briefing.headline()))
-                .isEqualTo("Data of 1 instance is lost. 1 instance goes down.");
+                .isEqualTo("Data of 1 instance is lost. 1 instance goes down. There is 1 warning.");
         assertThat(briefing.tone()).isEqualTo(Tone.DANGER);
     }
 
