@@ -116,6 +116,13 @@ class MemberPlansIT {
     }
 
     @Test
+    void aRemovalNamesTheBackupsOfAVolumeThatMoves() {
+        show(removal("node5", volume("data", "node5")));
+
+        assertThat(window.says("Any backups of default/data on the server are deleted")).isTrue();
+    }
+
+    @Test
     void anEvacuationThatCannotBegin() {
         window.open(evacuation("node6"), Language.ENGLISH, Theme.DARK);
         window.photograph("plan-obstacle-dark");

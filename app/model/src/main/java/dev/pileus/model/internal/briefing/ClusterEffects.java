@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// The effects of the released plans for members, definitions and trust.
 final class ClusterEffects {
@@ -30,7 +31,13 @@ final class ClusterEffects {
         var removal = plan.removal();
         var member = Affected.Type.MEMBER.named(removal.member());
         if (removal.answers()) {
-            return List.of(remains(member).because(Phrase.of("members.effect.storage")));
+            var storage = remains(member).because(Phrase.of("members.effect.storage"));
+            var moved =
+                    plan.volumes().stream()
+                            .map(volume ->
+                                    InstanceEffects.moved(
+                                            Affected.Type.VOLUME.named(volume.title())));
+            return Stream.concat(Stream.of(storage), moved).toList();
         }
         boolean leftOut = OwnWork.of(image).isLeftOut(removal.member());
         var advice = Phrase.of(leftOut ? "repair.effect.save" : "members.effect.start");

@@ -96,7 +96,8 @@ final class InstanceEffects {
                 var effect = Effect.of(Kind.DOWN, Affected.of(user), "effect.disrupted");
                 yield isUp(user, image) ? List.of(effect.certainIf(false)) : List.of();
             }
-            case CREATE, ATTACH, RESIZE, SNAPSHOT, COPY, MOVE -> List.of();
+            case MOVE -> List.of(moved(volume));
+            case CREATE, ATTACH, RESIZE, SNAPSHOT, COPY -> List.of();
         };
     }
 
@@ -129,6 +130,11 @@ final class InstanceEffects {
 
     private static boolean isUp(InstanceKey key, ClusterImage image) {
         return image.instance(key).filter(Instance::isUp).isPresent();
+    }
+
+    /// Returns the effect of moving a volume, whose stored backups the plan has not read.
+    static Effect moved(Affected volume) {
+        return Effect.of(Kind.DATA_LOST, volume, "definitions.effect.backups").certainIf(false);
     }
 
     private static Effect reverted(Affected subject) {
