@@ -37,7 +37,14 @@ public final class EffectTexts {
 
     public static List<Briefing.Line> lines(List<Effect> effects) {
         var lines = new ArrayList<Briefing.Line>();
-        for (var alike : grouped(effects, effect -> List.of(effect.kind(), statement(effect)))) {
+        for (var alike :
+                grouped(
+                        effects,
+                        effect ->
+                                List.of(
+                                        effect.kind(),
+                                        effect.subject().type(),
+                                        statement(effect)))) {
             var causes = grouped(alike, Effect::cause);
             if (causes.size() <= MOST_REASONS) {
                 causes.forEach(cause -> lines.add(line(cause, List.of(cause))));
