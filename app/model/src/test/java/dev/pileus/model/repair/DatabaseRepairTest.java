@@ -121,7 +121,8 @@ class DatabaseRepairTest {
 
         assertThat(effects(scene))
                 .contains(
-                        "DATA_LOST web, local/data · m2 are given up",
+                        "DATA_LOST web is given up",
+                        "DATA_LOST local/data · m2 is given up",
                         "copy its pools",
                         "DOWN db stays stopped")
                 .doesNotContain("kept", "logs", "Unknown");
