@@ -188,6 +188,8 @@ class VolumesIT {
         cluster.client("storage", "volume", "create", "default", "data", "--target", "m2");
         window.dismissNotices();
         window.click("#wizard-next");
+        window.awaitSaid("Any backups of default/data · m1 on the server are deleted");
+        window.click("#plan-run");
         window.awaitNotice("“data” was not moved.");
         cluster.client("storage", "volume", "delete", "default", "data", "--target", "m2");
         window.tryTheRestAgain();
