@@ -119,7 +119,8 @@ class MemberPlansIT {
     void aRemovalNamesTheBackupsOfAVolumeThatMoves() {
         show(removal("node5", volume("data", "node5")));
 
-        assertThat(window.says("Any backups of default/data on the server are deleted")).isTrue();
+        assertThat(window.says("Any backups of default/data · node5 on the server are deleted"))
+                .isTrue();
     }
 
     @Test

@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// The effects of the released plans for members, definitions and trust.
 final class ClusterEffects {
@@ -31,13 +30,15 @@ final class ClusterEffects {
         var removal = plan.removal();
         var member = Affected.Type.MEMBER.named(removal.member());
         if (removal.answers()) {
-            var storage = remains(member).because(Phrase.of("members.effect.storage"));
-            var moved =
-                    plan.volumes().stream()
-                            .map(volume ->
-                                    InstanceEffects.moved(
-                                            Affected.Type.VOLUME.named(volume.title())));
-            return Stream.concat(Stream.of(storage), moved).toList();
+            var effects = new ArrayList<Effect>();
+            effects.add(remains(member).because(Phrase.of("members.effect.storage")));
+            for (var move : plan.volumes()) {
+                move.target()
+                        .map(target ->
+                                InstanceEffects.moved(move.pool(), move.volume(), target, image))
+                        .ifPresent(effects::addAll);
+            }
+            return effects;
         }
         boolean leftOut = OwnWork.of(image).isLeftOut(removal.member());
         var advice = Phrase.of(leftOut ? "repair.effect.save" : "members.effect.start");

@@ -1,6 +1,7 @@
 package dev.pileus.model.internal.briefing;
 
 import dev.pileus.api.Instance;
+import dev.pileus.api.StorageVolume;
 import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.definitions.VolumeChange;
 import dev.pileus.model.instances.InstanceDeletion;
@@ -11,6 +12,7 @@ import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.effect.Effect.Kind;
 import dev.pileus.model.internal.instances.copies.CopyRequest;
 import dev.pileus.model.internal.instances.copies.SnapshotCopy;
+import dev.pileus.model.internal.maintenance.RsyncLosses;
 import dev.pileus.model.internal.snapshots.RollbackPlan;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.request.VolumeRequest;
@@ -96,7 +98,7 @@ final class InstanceEffects {
                 var effect = Effect.of(Kind.DOWN, Affected.of(user), "effect.disrupted");
                 yield isUp(user, image) ? List.of(effect.certainIf(false)) : List.of();
             }
-            case MOVE -> List.of(moved(volume));
+            case MOVE -> moved(plan.pool(), plan.volume(), plan.target(), image);
             case CREATE, ATTACH, RESIZE, SNAPSHOT, COPY -> List.of();
         };
     }
@@ -132,9 +134,16 @@ final class InstanceEffects {
         return image.instance(key).filter(Instance::isUp).isPresent();
     }
 
-    /// Returns the effect of moving a volume, whose stored backups the plan has not read.
-    static Effect moved(Affected volume) {
-        return Effect.of(Kind.DATA_LOST, volume, "definitions.effect.backups").certainIf(false);
+    /// Returns the effects of moving a volume, whose stored backups the plan has not read.
+    static List<Effect> moved(
+            String pool, StorageVolume volume, String target, ClusterImage image) {
+        var subject = Affected.of(DataIdentity.of(pool, volume));
+        var backups =
+                Effect.of(Kind.DATA_LOST, subject, "definitions.effect.backups")
+                        .certainIf(false)
+                        .because(Phrase.of("definitions.effect.moves", target));
+        return Stream.concat(Stream.of(backups), RsyncLosses.ofVolume(image, pool, volume).stream())
+                .toList();
     }
 
     private static Effect reverted(Affected subject) {

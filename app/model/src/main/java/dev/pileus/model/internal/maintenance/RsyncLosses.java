@@ -2,6 +2,8 @@ package dev.pileus.model.internal.maintenance;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.StoragePool;
+import dev.pileus.api.StorageVolume;
+import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.internal.effect.Affected;
 import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.server.InternalCapabilities;
@@ -15,12 +17,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Finds the containers that a server moves with rsync, which splits hard links and drops ACLs.
+/// Finds the containers and volumes that a server moves with rsync, which splits hard links and
+/// drops ACLs.
 public final class RsyncLosses {
     /// The drivers that send their own stream to a pool of the same driver.
     public static final Set<String> STREAMING = Set.of("btrfs", "zfs", "ceph");
-
-    public static final Remark CAUTION = Remark.caution("transfer.move.rsync");
 
     private RsyncLosses() {}
 
@@ -54,10 +55,25 @@ public final class RsyncLosses {
         return Optional.of(of(Affected.of(InstanceKey.of(instance))));
     }
 
-    /// Returns the effect on a container that is known to be sent with rsync.
-    public static Effect of(Affected container) {
-        return Effect.of(Effect.Kind.DATA_CHANGED, container, "plan.effect.rsync")
+    /// Returns the effect of moving a custom volume to another member.
+    public static Optional<Effect> ofVolume(ClusterImage image, String pool, StorageVolume volume) {
+        boolean keeps =
+                image.definitions()
+                                .pool(pool)
+                                .map(StoragePool::driver)
+                                .filter(STREAMING::contains)
+                                .isPresent()
+                        || !volume.contentType().equals(StorageVolume.FILESYSTEM)
+                        || !new InternalCapabilities(image.server()).migratesWithRsync();
+        return keeps
+                ? Optional.empty()
+                : Optional.of(of(Affected.of(DataIdentity.of(pool, volume))));
+    }
+
+    /// Returns the effect on a container or volume that is known to be sent with rsync.
+    public static Effect of(Affected subject) {
+        return Effect.of(Effect.Kind.DATA_CHANGED, subject, "plan.effect.rsync")
                 .certainIf(false)
-                .withGrounds(List.of(Remark.caution("plan.effect.rsync.why"), CAUTION));
+                .withGrounds(List.of(Remark.caution("plan.effect.rsync.why")));
     }
 }

@@ -113,7 +113,9 @@ final class TransferChecks {
         var title = survey.originalTitle();
 
         if (survey.mode() != Mode.ARCHIVE && survey.serversLoseMetadata()) {
-            warn(RsyncLosses.of(Affected.Type.INSTANCE.named(title)), RsyncLosses.CAUTION);
+            warn(
+                    RsyncLosses.of(Affected.Type.INSTANCE.named(title)),
+                    Remark.caution("transfer.move.rsync"));
         }
         refuseIf(
                 Flags.isOn(instance.setting("security.protection.delete")),

@@ -3,6 +3,7 @@ package dev.pileus.model.internal.briefing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Instance;
+import dev.pileus.model.definitions.VolumeChange;
 import dev.pileus.model.internal.balance.moves.BalanceRequest;
 import dev.pileus.model.internal.balance.moves.BalanceRequest.Move;
 import dev.pileus.model.internal.balance.moves.BalanceRequest.Reason;
@@ -15,6 +16,7 @@ import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.internal.ties.BridgeForwards;
 import dev.pileus.model.internal.ties.BridgeForwards.Bridge;
 import dev.pileus.model.internal.ties.BridgeForwards.Forward;
+import dev.pileus.model.internal.wiring.Contexts;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.plan.EvacuationMode;
 import dev.pileus.model.plan.Guest;
@@ -224,6 +226,24 @@ class MaintenanceEffectsTest {
 
         assertThat(RsyncLosses.toPool(image, image.instances().getFirst(), "other").isPresent())
                 .isEqualTo(warns);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"dir, filesystem, true", "lvm, block, false", "zfs, filesystem, false"})
+    void aRemovalWarnsOfRsyncForItsVolumes(String driver, String content, boolean warns) {
+        var image =
+                cluster(Software.INCUS_NEWEST, driver)
+                        .extension("cluster_internal_custom_volume_copy")
+                        .image();
+        var volume = VolumeChange.fresh("default", "data", "", content).on("m1");
+        var plan =
+                Requests.reviewed(
+                        new MemberRequest.Remove("m1"),
+                        Contexts.listed(image, "local", List.of(volume)));
+
+        var lines = lines(PlanBriefings.of(plan, plan.sheet(ENGLISH), image, ENGLISH));
+
+        assertThat(lines.contains("local/data · m1 may lose hard links and ACLs")).isEqualTo(warns);
     }
 
     private Briefing.Line line(Plannable request, String beginning) {
