@@ -16,10 +16,10 @@ final class BriefingText {
         var messages = invocation.messages();
         var texts = new ArrayList<String>();
         for (var line : briefing.lines()) {
-            texts.add(remark(line.remark(), messages).replace("\n", "\n  "));
+            texts.add(remark(line.remark(), messages));
             if (invocation.showsDetails()) {
                 line.grounds()
-                        .forEach(ground -> texts.add("  " + messages.text(ground.sentences())));
+                        .forEach(ground -> texts.add("    " + messages.text(ground.sentences())));
             }
         }
         return texts;

@@ -32,7 +32,7 @@ final class PlanText {
             paragraphs.add(List.of(sheet.after()));
             paragraphs.add(remarks(briefing.notes(), messages));
             if (!sheet.commands().isEmpty()) {
-                paragraphs.add(List.of(messages.text("plan.commands"), sheet.commands()));
+                paragraphs.add(List.of(messages.text("plan.commands") + "\n" + sheet.commands()));
             }
         } else {
             paragraphs.add(List.of(messages.text("command.details")));

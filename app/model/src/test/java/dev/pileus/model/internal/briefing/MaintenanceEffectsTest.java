@@ -87,7 +87,8 @@ class MaintenanceEffectsTest {
         var verdict = verdict(scene);
 
         assertThat(ENGLISH.text(verdict.head().sentences()))
-                .isEqualTo("Only with an outage. Evacuate it first.");
+                .isEqualTo(
+                        "Only with an outage. It must be evacuated first, and the evacuation does this:");
         assertThat(verdict.tone()).isEqualTo(Tone.CAUTION);
         assertThat(lines(verdict))
                 .startsWith(
