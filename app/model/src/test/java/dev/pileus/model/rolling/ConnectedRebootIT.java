@@ -37,6 +37,9 @@ class ConnectedRebootIT {
             Integer.parseInt(System.getenv().getOrDefault("PILEUS_REBOOT_ROUNDS", "1"));
     private static final Duration LONG = Duration.ofMinutes(3);
 
+    /// Without a limit, an unmeasured container counts with all memory that this host uses.
+    private static final String SMALL = "limits.memory=64MiB";
+
     @TempDir Path directory;
 
     @Test
@@ -56,8 +59,8 @@ class ConnectedRebootIT {
         try (var hosts = new LoopbackHosts(cluster);
                 var connection = RollingIT.overSocket(cluster, directory);
                 var runner = RollingRunner.of(connection, directory, InstantSource.system())) {
-            cluster.launch("web", "m1");
-            cluster.launch("db", "m1");
+            cluster.launch("web", "m1", "-c", SMALL);
+            cluster.launch("db", "m1", "-c", SMALL);
             cluster.launch("pinned", "m1", "-c", "cluster.evacuate=stop");
             var request =
                     RollingRequest.of(Job.REBOOT, List.of("m1"), Product.INCUS)
@@ -85,7 +88,7 @@ class ConnectedRebootIT {
     void aPlainRestoreWaitsForTheHeartbeatAndStartsWhatItsFailureStopped(
             @OwnCluster IncusCluster cluster) throws IOException, InterruptedException {
         try (var server = Peers.overSocket(cluster, "m1")) {
-            cluster.launch("web", "m1");
+            cluster.launch("web", "m1", "-c", SMALL);
             cluster.launch("idle", "m1");
             cluster.client("stop", "-f", "idle");
             cluster.client("cluster", "evacuate", "--force", "m1");
