@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -289,21 +290,22 @@ public abstract sealed class RealCluster implements AutoCloseable
     }
 
     /// Kills a daemon that is not, or no longer, a cluster member, and drops it from [#members()].
+    /// Puts its state away, so that a later newcomer of that name starts empty.
     public void dismiss(String newcomer) {
+        var state = member(newcomer).stateDir();
         daemon(newcomer).kill();
         daemons.remove(newcomer);
+        try {
+            Files.move(state, state.resolveSibling(newcomer + "-lost-" + UUID.randomUUID()));
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot put away " + state, e);
+        }
     }
 
     /// Restarts a member's daemon with an empty state directory. The member must already have been
     /// removed from the cluster.
     public PeerMember startAnew(String member) {
-        var state = member(member).stateDir();
         dismiss(member);
-        try {
-            Files.move(state, state.resolveSibling(member + "-lost"));
-        } catch (IOException e) {
-            throw new UncheckedIOException("Cannot put away " + state, e);
-        }
         return startNewcomer(member);
     }
 
