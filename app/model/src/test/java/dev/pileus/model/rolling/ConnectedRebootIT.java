@@ -38,7 +38,7 @@ class ConnectedRebootIT {
     private static final Duration LONG = Duration.ofMinutes(3);
 
     /// Without a limit, an unmeasured container counts with all memory that this host uses.
-    private static final String SMALL = "limits.memory=64MiB";
+    static final String SMALL = "limits.memory=64MiB";
 
     @TempDir Path directory;
 

@@ -88,9 +88,9 @@ class RollingIT {
                 var hosts = new LoopbackHosts(cluster);
                 var connection = overNetwork(cluster);
                 var _ = new StalledLeaderRestarts(cluster, connection.api())) {
-            cluster.launch("web", "m2");
+            cluster.launch("web", "m2", "-c", ConnectedRebootIT.SMALL);
             cluster.launch("db", "m4", "-c", "cluster.evacuate=stop");
-            cluster.launch("cache", "m5");
+            cluster.launch("cache", "m5", "-c", ConnectedRebootIT.SMALL);
             upgrade(cluster, hosts, connection);
             restart(cluster, hosts, connection);
         }
@@ -106,7 +106,7 @@ class RollingIT {
                 var hosts = new LoopbackHosts(cluster);
                 var connection = overSsh(cluster, socket);
                 var runner = runner(connection)) {
-            cluster.launch("web", "m2");
+            cluster.launch("web", "m2", "-c", ConnectedRebootIT.SMALL);
             hosts.keepAway("m1");
             var access = HostAccess.ssh("-J none " + hosts.destination());
             start(runner, request(Job.REBOOT, cluster, hosts).with(access));
@@ -226,7 +226,7 @@ class RollingIT {
         try (var hosts = new LoopbackHosts(cluster);
                 var connection = overSocket(cluster, directory);
                 var runner = runner(connection)) {
-            cluster.launch("web", "m2");
+            cluster.launch("web", "m2", "-c", ConnectedRebootIT.SMALL);
             start(runner, request(Job.REBOOT, cluster, hosts));
             var run = finished(runner);
 
