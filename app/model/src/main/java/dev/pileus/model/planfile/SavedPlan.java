@@ -3,7 +3,6 @@ package dev.pileus.model.planfile;
 import dev.pileus.model.internal.wiring.Contexts;
 import dev.pileus.model.planfile.PlanFile.Consequence;
 import dev.pileus.model.planfile.internal.PlanFiles;
-import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.Plannable;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterImage;

@@ -7,7 +7,6 @@ import dev.pileus.client.Accepted;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.internal.calls.Reads;
 import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.internal.state.ShutdownLimit;
