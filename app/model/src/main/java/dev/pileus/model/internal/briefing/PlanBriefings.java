@@ -4,6 +4,8 @@ import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.internal.backup.job.BackupAge;
 import dev.pileus.model.internal.effect.Briefing;
+import dev.pileus.model.internal.effect.Effect;
+import dev.pileus.model.internal.effect.EffectTexts;
 import dev.pileus.model.internal.text.ShownRemarks;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
@@ -19,7 +21,7 @@ public final class PlanBriefings {
 
     private PlanBriefings() {}
 
-    /// Returns the briefing of a plan that has not run. Its obstacles come before its effects.
+    /// Returns the briefing of a plan that has not run.
     ///
     /// @param sheet the plan's own sheet
     public static Briefing of(
@@ -32,10 +34,11 @@ public final class PlanBriefings {
                         .flatMap(List::stream)
                         .filter(remark -> !obstacles.contains(remark))
                         .toList();
+        if (!obstacles.isEmpty()) {
+            return ofRefused(obstacles, effects, remarks, messages);
+        }
         var briefing = Briefing.of(effects, remarks, messages);
-        var lines = new ArrayList<Briefing.Line>();
-        ShownRemarks.of(obstacles, messages).stream().map(Briefing.Line::of).forEach(lines::add);
-        lines.addAll(briefing.lines());
+        var lines = new ArrayList<>(briefing.lines());
         // A verdict and the age of a backup stay in sight, even if they are no warnings.
         var notes = new ArrayList<Remark>();
         for (var note : briefing.notes()) {
@@ -49,8 +52,22 @@ public final class PlanBriefings {
                 plan.isDestructive() && effects.isEmpty()
                         ? Remark.danger("effect.undeclared")
                         : briefing.head();
+        return Briefing.under(head, lines, notes);
+    }
+
+    /// Returns the obstacles of a plan, and the lines that offer a remedy. Its other effects are
+    /// left out, since they change with whatever removes an obstacle.
+    static Briefing ofRefused(
+            List<Remark> obstacles, List<Effect> effects, List<Remark> remarks, Messages messages) {
+        var lines =
+                Stream.concat(
+                        ShownRemarks.of(obstacles, messages).stream().map(Briefing.Line::of),
+                        EffectTexts.lines(effects).stream()
+                                .filter(line -> line.remedy().isPresent()));
         return Briefing.under(
-                obstacles.isEmpty() ? head : Remark.danger("effect.blocked"), lines, notes);
+                Remark.danger("effect.blocked"),
+                lines.toList(),
+                ShownRemarks.of(remarks, messages));
     }
 
     /// Returns the briefing of a plan that has begun. It has only notes, since effects follow from

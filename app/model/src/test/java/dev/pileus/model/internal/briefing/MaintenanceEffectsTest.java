@@ -11,6 +11,7 @@ import dev.pileus.model.internal.effect.Briefing;
 import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.maintenance.RsyncLosses;
 import dev.pileus.model.internal.planning.PlanFacts;
+import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.internal.state.ApartRules;
 import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.internal.ties.BridgeForwards;
@@ -123,6 +124,18 @@ class MaintenanceEffectsTest {
         assertThat(line(MOVE, "192.0.2.10").kind()).contains(Effect.Kind.DOWN);
         assertThat(line(new MemberRequest.Remove("m1"), "192.0.2.10").kind())
                 .contains(Effect.Kind.DOWN);
+    }
+
+    @Test
+    void aRefusedPlanListsOnlyItsObstacles() {
+        var image = scene.add(guest("web")).status("Offline", "m2", "m3").image();
+        var plan = Planner.plan(Requests.of(EVACUATE), PlanFacts.of(image, ""));
+
+        var briefing = Briefings.of(plan, image);
+
+        assertThat(PlanEffects.of(plan, image)).isNotEmpty();
+        assertThat(ENGLISH.text(briefing.headline())).isEqualTo("This plan cannot run now.");
+        assertThat(briefing.lines()).map(Briefing.Line::remark).isEqualTo(plan.obstacles());
     }
 
     @Test
