@@ -137,7 +137,7 @@ final class InstanceEffects {
     /// Returns the effects of moving a volume, whose stored backups the plan has not read.
     static List<Effect> moved(
             String pool, StorageVolume volume, String target, ClusterImage image) {
-        var subject = Affected.of(DataIdentity.of(pool, volume));
+        var subject = Affected.Type.VOLUME_BACKUPS.named(DataIdentity.of(pool, volume).title());
         var backups =
                 Effect.of(Kind.DATA_LOST, subject, "definitions.effect.backups")
                         .certainIf(false)

@@ -14,6 +14,8 @@ public record Affected(Type type, String name) {
         VOLUME,
         SNAPSHOT,
         BACKUP,
+        /// The backups that a server may hold of one volume.
+        VOLUME_BACKUPS,
         IMAGE,
         POOL,
         DISK,
