@@ -41,6 +41,7 @@ class BriefingsIT {
                 window.awaitSaid("192.0.2.10:80 stops answering");
 
                 window.photograph("briefing-verdict");
+                assertRemedyOfVerdict(cluster, window);
                 Desktop.act(() -> shell.selection().clear());
 
                 Desktop.act(() -> shell.detailsOpen().set(false));
@@ -56,6 +57,17 @@ class BriefingsIT {
                 assertFailedInstance(window);
             }
         }
+    }
+
+    private static void assertRemedyOfVerdict(RealCluster cluster, LiveConsole window) {
+        client(cluster, "config set app8 cluster.evacuate=stop");
+        window.awaitSaid("Move app8 first…");
+        window.click("#verdict-remedy");
+        window.awaitSaid("app8 restarts");
+        window.photograph("briefing-remedy");
+        window.click("#plan-cancel");
+        client(cluster, "config unset app8 cluster.evacuate");
+        await("the remedy is withdrawn").until(() -> !window.says("Move app8 first…"));
     }
 
     private static void assertShortPlan(LiveConsole window) {

@@ -2,6 +2,7 @@ package dev.pileus.desktop.actions;
 
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
@@ -31,10 +32,22 @@ public final class Actions {
     private Consumer<Phrase> hindered = _ -> {};
 
     private Supplier<ClusterImage> cluster = ClusterImage::nothing;
+    private Consumer<PlanRequest> plans = _ -> {};
 
     /// Disables every action for which the client lacks the right in this cluster.
     public void checkRightsIn(Supplier<ClusterImage> shown) {
         cluster = shown;
+    }
+
+    /// Sets what shows the plan of a request, until `owner` ends.
+    public void proposeWith(Consumer<PlanRequest> proposer, Lifetime owner) {
+        plans = proposer;
+        owner.atEnd(() -> plans = _ -> {});
+    }
+
+    /// Shows the plan of a request that needs no action of its own, such as a remedy.
+    public void propose(PlanRequest request) {
+        plans.accept(request);
     }
 
     /// Sets the listener that shows the reason when a disabled action is invoked.

@@ -5,6 +5,7 @@ import dev.pileus.desktop.plan.BriefingPane;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.internal.briefing.VerdictBriefings;
 import dev.pileus.model.internal.effect.Briefing;
+import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.plan.internal.Forecaster;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
@@ -13,6 +14,7 @@ import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.List;
 import javafx.beans.property.SimpleBooleanProperty;
+import javafx.scene.control.Button;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 
@@ -20,11 +22,17 @@ import javafx.scene.layout.VBox;
 /// an unknown answer.
 final class VerdictPane {
     private final VBox place;
+    private final Messages messages;
+    private final Actions actions;
     private final BriefingPane lines;
+    private final FlowPane remedies = new FlowPane(12, 0);
     private final FlowPane links = new FlowPane(12, 0);
+    private List<Effect.Remedy> offered = List.of();
 
     VerdictPane(VBox place, Messages messages, Actions actions) {
         this.place = place;
+        this.messages = messages;
+        this.actions = actions;
         var rows = new VBox();
         lines = new BriefingPane(rows, messages, new SimpleBooleanProperty(), _ -> List.of());
         for (var action : List.of("services.hosts", "services.again")) {
@@ -36,7 +44,7 @@ final class VerdictPane {
             link.getStyleClass().add("link");
             links.getChildren().add(link);
         }
-        place.getChildren().setAll(rows, links);
+        place.getChildren().setAll(rows, remedies, links);
         clear();
     }
 
@@ -48,8 +56,30 @@ final class VerdictPane {
     void show(Verdict verdict) {
         var headless = new Remark(Tone.NEUTRAL, Phrase.verbatim(""));
         lines.show(Briefing.under(headless, verdict.briefing().lines(), List.of()));
+        showRemedies(verdict.briefing());
         Widgets.show(links, verdict.asksHosts());
         Widgets.show(place, true);
+    }
+
+    /// Puts the remedies below the lines, which are too narrow for a button.
+    private void showRemedies(Briefing briefing) {
+        var current =
+                briefing.lines().stream()
+                        .flatMap(line -> line.remedy().stream())
+                        .distinct()
+                        .toList();
+        if (!current.equals(offered)) {
+            offered = current;
+            remedies.getChildren().setAll(current.stream().map(this::link).toList());
+        }
+        Widgets.show(remedies, !current.isEmpty());
+    }
+
+    private Button link(Effect.Remedy remedy) {
+        return Widgets.link(
+                "verdict-remedy",
+                messages.text(remedy.title()),
+                () -> actions.propose(remedy.request()));
     }
 
     /// The answer to "Safe to reboot?", ready to be drawn.
