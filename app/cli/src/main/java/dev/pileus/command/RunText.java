@@ -1,6 +1,6 @@
 package dev.pileus.command;
 
-import dev.pileus.model.internal.text.ShownRemarks;
+import dev.pileus.model.internal.briefing.RollingBriefings;
 import dev.pileus.model.rolling.Gate;
 import dev.pileus.model.rolling.Hold;
 import dev.pileus.model.rolling.HostScript;
@@ -13,22 +13,22 @@ import dev.pileus.model.rolling.report.PlanOutline;
 import dev.pileus.model.rolling.report.RunSummary;
 import dev.pileus.model.rolling.report.RunWords;
 import dev.pileus.model.rolling.report.VersionTexts;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Prints the plan and the state of a rolling maintenance.
 record RunText(Invocation invocation) {
 
     /// Prints a rolling maintenance plan: the order of steps, the host commands, the checks and the
-    /// remarks.
+    /// effects.
     ///
     /// @param unreached the problems found when testing access to the hosts
-    void printPlan(RollingPlan plan, List<Remark> unreached) {
+    void printPlan(RollingPlan plan, List<Remark> unreached, ClusterImage image) {
         invocation.println(RunWords.title(plan.request()));
         heading("rolling.order");
         table(
@@ -68,8 +68,12 @@ record RunText(Invocation invocation) {
                                             Phrase.of("rolling.hosts.reached", reached))));
         }
         invocation.println("");
-        var remarks = Stream.of(plan.obstacles(), unreached, plan.cautions(), plan.notes());
-        print(ShownRemarks.of(remarks.flatMap(List::stream).toList(), invocation.messages()));
+        var briefing = RollingBriefings.of(plan, unreached, image, invocation.messages());
+        if (!text(briefing.headline()).isEmpty()) {
+            invocation.println(briefing.headline());
+        }
+        BriefingText.lines(briefing, invocation).forEach(invocation::println);
+        print(briefing.notes());
         invocation.println("");
     }
 

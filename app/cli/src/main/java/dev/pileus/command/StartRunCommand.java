@@ -124,15 +124,16 @@ abstract class StartRunCommand extends RunnerCommand {
         if (runner.load().filter(run -> !run.hasEnded()).isPresent()) {
             throw new CommandFailure(Phrase.of("rolling.cli.unfinished"), REFUSED);
         }
+        var image = ClusterReading.fresh(cluster, invocation);
         var plan =
                 runner.plan(
                         request(
-                                ClusterReading.fresh(cluster, invocation),
+                                image,
                                 cluster.hosts(invocation)
                                         .saved()
                                         .filter(HostSettings::reachesHosts)));
         var unreached = plan.canStart() ? testHosts(runner, plan, cluster) : List.<Remark>of();
-        new RunText(invocation).printPlan(plan, unreached);
+        new RunText(invocation).printPlan(plan, unreached, image);
         var obstacles = new ArrayList<>(plan.obstacles());
         unreached.stream().filter(one -> one.tone() == Tone.DANGER).forEach(obstacles::add);
         if (!obstacles.isEmpty()) {

@@ -1,7 +1,7 @@
 package dev.pileus.desktop.rolling;
 
 import dev.pileus.desktop.base.Lifetime;
-import dev.pileus.desktop.plan.RemarkBox;
+import dev.pileus.desktop.plan.BriefingPane;
 import dev.pileus.desktop.rolling.RollingWorkflow.Page;
 import dev.pileus.desktop.theme.TextRuler;
 import dev.pileus.desktop.theme.internal.LineCell;
@@ -13,8 +13,8 @@ import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 import javafx.beans.property.BooleanProperty;
+import javafx.beans.value.ObservableBooleanValue;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
@@ -24,7 +24,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// Draws the last page of the rolling maintenance wizard: obstacles, cautions and checks, with the
+/// Draws the last page of the rolling maintenance wizard: obstacles, effects and checks, with the
 /// order of the members beside them.
 record ChecksPage(Page.Checks page, Messages messages, Lifetime lifetime) {
     private static final double ROW = 30;
@@ -33,16 +33,13 @@ record ChecksPage(Page.Checks page, Messages messages, Lifetime lifetime) {
     /// The width in pixels that a line of the order has for its text, beside number and role.
     private static final double TEXT_WIDTH = 175;
 
-    Node checks(BooleanProperty acknowledged, Runnable again) {
+    Node checks(ObservableBooleanValue unfolded, BooleanProperty acknowledged, Runnable again) {
         var plan = page.plan();
         var content = new VBox(10);
         var nodes = content.getChildren();
-        nodes.addAll(
-                RemarkBox.byTone(
-                        Stream.of(plan.obstacles(), page.unreached(), plan.cautions())
-                                .flatMap(List::stream)
-                                .toList(),
-                        messages));
+        var effects = new VBox();
+        new BriefingPane(effects, messages, unfolded, _ -> List.of()).show(page.briefing());
+        nodes.add(effects);
         nodes.add(
                 Widgets.row(
                         0,
@@ -53,7 +50,8 @@ record ChecksPage(Page.Checks page, Messages messages, Lifetime lifetime) {
                                 messages.text("rolling.checkAgain"),
                                 again)));
         nodes.addAll(GateList.of(messages, gates()));
-        plan.notes()
+        page.briefing()
+                .notes()
                 .forEach(note ->
                         nodes.add(Widgets.paragraph(messages.text(note.sentences()), "faint")));
         plan.acknowledgement()

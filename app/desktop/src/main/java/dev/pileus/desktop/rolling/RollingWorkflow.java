@@ -3,6 +3,8 @@ package dev.pileus.desktop.rolling;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.wizards.WizardWorkflow;
 import dev.pileus.desktop.wizards.WizardWorkflow.WizardError;
+import dev.pileus.model.internal.briefing.RollingBriefings;
+import dev.pileus.model.internal.effect.Briefing;
 import dev.pileus.model.internal.repair.SavedCommands;
 import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.repair.HostCommands;
@@ -47,7 +49,8 @@ final class RollingWorkflow extends WizardWorkflow<RollingWorkflow.Page> {
         ///
         /// @param unreached the problems found by the test of the hosts, which runs only if the
         ///   plan has no obstacles
-        record Checks(RollingPlan plan, List<Remark> unreached) implements Page {}
+        record Checks(RollingPlan plan, List<Remark> unreached, Briefing briefing)
+                implements Page {}
     }
 
     /// Creates the wizard, prefilled from the draft, or else from the last run.
@@ -129,7 +132,8 @@ final class RollingWorkflow extends WizardWorkflow<RollingWorkflow.Page> {
             case Page.Members _ -> new JobPage(job, messages, shown).job(image);
             case Page.Hosts _ -> new HostsPage(hosts, messages, shown).form(job.job(), image);
             case Page.Checks checks ->
-                    new ChecksPage(checks, messages, shown).checks(acknowledged, this::checkAgain);
+                    new ChecksPage(checks, messages, shown)
+                            .checks(context.shell().detailsOpen(), acknowledged, this::checkAgain);
         };
     }
 
@@ -164,7 +168,7 @@ final class RollingWorkflow extends WizardWorkflow<RollingWorkflow.Page> {
         return switch (page) {
             case Page.Members _ -> !job.chosen().isEmpty() && job.limits().isPresent();
             case Page.Hosts _ -> hosts.isComplete(job.job());
-            case Page.Checks(var plan, var unreached) ->
+            case Page.Checks(var plan, var unreached, _) ->
                     plan.canStart()
                             && unreached.stream().noneMatch(one -> one.tone() == Tone.DANGER)
                             && (plan.acknowledgement().isEmpty() || acknowledged.get());
@@ -194,6 +198,8 @@ final class RollingWorkflow extends WizardWorkflow<RollingWorkflow.Page> {
 
     private void check() {
         var request = job.request(hosts);
+        var image = context.image().getValue();
+        var messages = context.shell().messages().get();
         acknowledged.set(false);
         newAttempt();
         await(
@@ -201,8 +207,12 @@ final class RollingWorkflow extends WizardWorkflow<RollingWorkflow.Page> {
                 () ->
                         session.blocking(runner -> {
                             var plan = runner.plan(request);
+                            var unreached =
+                                    plan.canStart() ? runner.testHosts(plan) : List.<Remark>of();
                             return new Page.Checks(
-                                    plan, plan.canStart() ? runner.testHosts(plan) : List.of());
+                                    plan,
+                                    unreached,
+                                    RollingBriefings.of(plan, unreached, image, messages));
                         }),
                 this::show);
     }

@@ -2,6 +2,7 @@ package dev.pileus.model.rolling;
 
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.health.CephSurvey;
+import dev.pileus.model.internal.maintenance.RunRestarts;
 import dev.pileus.model.internal.members.MaintenanceTexts;
 import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.internal.state.IdentityView;
@@ -29,9 +30,6 @@ import java.util.Set;
 
 /// Computes a [RollingPlan].
 final class RollingPlanner {
-    /// The most members whose evacuation is forecast. Each forecast reads all instances, so a
-    /// preview of 1,000 members would take a minute.
-    private static final int MOST_FORECASTS = 40;
 
     private final RollingRequest request;
     private final RunSurvey survey;
@@ -242,7 +240,7 @@ final class RollingPlanner {
         } else {
             start.ifPresent(one -> caution(one.ground(), Set.of()));
         }
-        if (request.job().evacuates() && forecasts >= MOST_FORECASTS) {
+        if (request.job().evacuates() && forecasts >= RunRestarts.MOST_FORECASTS) {
             caution(Phrase.of("rollingrun.caution.unforeseen", forecasts), Set.of());
             return;
         }

@@ -2,6 +2,7 @@ package dev.pileus.model.rolling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.internal.briefing.RollingBriefings;
 import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.internal.state.StoredBackups;
 import dev.pileus.model.internal.ties.BridgeForwards;
@@ -9,6 +10,9 @@ import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
 import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Language;
+import dev.pileus.model.text.Messages;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -116,6 +120,27 @@ class RollingStartsTest {
                 CapacityRules.warnings(forecast, List.of("m1")).stream()
                         .map(CapacityRules.Warning::remark);
         assertThat(FakeConsole.texts(pausing.toList())).doesNotContain("hard links");
+    }
+
+    @Test
+    void theReviewNamesEachEffectOnceAndTheWorstFirst() {
+        scene.pool("plain", "dir")
+                .add(Guest.running("web").device("root", "type=disk", "path=/", "pool=plain"))
+                .add(Guest.running("db").with("cluster.evacuate", "stop"))
+                .add(Guest.running("job").passing());
+        var english = new Messages(Language.ENGLISH, Clock.systemUTC());
+
+        var briefing = RollingBriefings.of(plan(), List.of(), scene.image(), english);
+
+        assertThat(english.text(briefing.headline())).startsWith("Data of 1 instance is lost.");
+        assertThat(briefing.lines())
+                .map(line -> english.text(line.remark().headline()))
+                .filteredOn(text -> text.matches(".*\\b(job|web|db)\\b.*"))
+                .containsExactly(
+                        "job is deleted",
+                        "web may lose hard links and ACLs",
+                        "db stays stopped",
+                        "web restarts");
     }
 
     private RollingPlan plan() {

@@ -1,7 +1,7 @@
-package dev.pileus.model.rolling;
+package dev.pileus.model.internal.maintenance;
 
 import dev.pileus.api.Instance;
-import dev.pileus.model.internal.maintenance.RsyncLosses;
+import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.plan.EvacuationMode;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.InstancePrediction;
@@ -16,14 +16,18 @@ import java.util.stream.Stream;
 
 /// Collects the instances that a run restarts, on their way to another member and on their way
 /// back, and the containers whose files may change on the way.
-final class RunRestarts {
+public final class RunRestarts {
+    /// The most members of a run whose evacuation is forecast. Each forecast reads all instances,
+    /// so a preview of 1,000 members would take a minute.
+    public static final int MOST_FORECASTS = 40;
+
     private static final int NAMED = 20;
 
     private final Set<String> twice = new TreeSet<>();
     private final Set<String> once = new TreeSet<>();
     private final Set<String> byRsync = new TreeSet<>();
 
-    void add(ClusterImage image, EvacuationPlan plan) {
+    public void add(ClusterImage image, EvacuationPlan plan) {
         var prediction = new InstancePrediction(image);
         for (var one : plan.instances()) {
             var instance = image.instance(one.key()).orElseThrow();
@@ -50,7 +54,25 @@ final class RunRestarts {
         }
     }
 
-    List<Remark> remarks() {
+    /// Returns an effect of one evacuation as that of the whole run, with the remark that says so.
+    public Effect inRun(Effect effect) {
+        var name = effect.subject().name();
+        if (effect.equals(RsyncLosses.of(effect.subject()))) {
+            var grounds =
+                    Stream.concat(
+                            remark("plan.restarts.rsync", byRsync), effect.grounds().stream());
+            return effect.withGrounds(grounds.toList());
+        }
+        if (!effect.equals(Effect.restarts(effect.subject()))) {
+            return effect;
+        }
+        return twice.contains(name)
+                ? effect.because(Phrase.of("plan.effect.why.twice"))
+                        .withGrounds(remark("plan.restarts.twice", twice).toList())
+                : effect;
+    }
+
+    public List<Remark> remarks() {
         return Stream.of(
                         remark("plan.restarts.rsync", byRsync),
                         remark("plan.restarts.twice", twice),
