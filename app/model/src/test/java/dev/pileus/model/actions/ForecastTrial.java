@@ -350,9 +350,10 @@ final class ForecastTrial implements AutoCloseable {
         try {
             server.members().remove(member, !forecast.answers());
         } catch (ClientException failure) {
-            expect(
-                    eventually(() -> image().member(member).isEmpty()),
-                    "the removal failed: " + failure.getMessage());
+            if (!eventually(() -> image().member(member).isEmpty())) {
+                mismatches.add("the removal failed: " + failure.getMessage());
+                return true;
+            }
         }
         cluster.dismiss(member);
         down.remove(member);

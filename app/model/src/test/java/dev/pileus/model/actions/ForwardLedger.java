@@ -49,15 +49,21 @@ final class ForwardLedger {
         var found = new ArrayList<String>();
         for (var one : entries) {
             var now = after.get(one.key());
+            var earlier =
+                    before.instance(one.key()).filter(it -> it.location().equals(one.member()));
+            // Older servers start a stopped instance on its target, where the forward misses it
+            // too.
             boolean lost =
-                    before.instance(one.key())
-                                    .filter(it -> it.isUp() && it.location().equals(one.member()))
-                                    .isPresent()
+                    earlier.isPresent()
                             && now != null
-                            && !now.location().equals(one.member());
+                            && !now.location().equals(one.member())
+                            && (earlier.get().isUp() || now.isUp());
             boolean announced = Outages.announcesForward(cautions, one.listen());
             if (lost) {
-                tally.note("forward left behind");
+                tally.note(
+                        earlier.get().isUp()
+                                ? "forward left behind"
+                                : "forward of a started instance");
             }
             if (lost ? !announced : announced && completed) {
                 found.add(one + (lost ? " was lost without a warning" : " was not lost"));
