@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.desktop.base.FxThread;
+import dev.pileus.model.definitions.DefinitionRequest;
+import dev.pileus.model.internal.wiring.Requests;
+import dev.pileus.model.request.DefinitionChange;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Language;
 import dev.pileus.testkit.ClusterOptions;
@@ -14,13 +17,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import javafx.scene.control.ScrollPane;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Reads the verdict, the plan and the result of an evacuation with outages, on a real cluster.
+/// Reads the plans of the core jobs on a real cluster, and the verdict and the result of an
+/// evacuation with outages.
 @ExtendWith(Desktop.class)
 class BriefingsIT {
     private static final Entity MEMBER = new Entity.Member("m1");
@@ -46,6 +51,7 @@ class BriefingsIT {
 
                 Desktop.act(() -> shell.detailsOpen().set(false));
                 window.resize(1280, 720);
+                assertOtherCoreJobs(window);
                 window.act("member.evacuate", MEMBER);
                 assertShortPlan(window);
 
@@ -55,6 +61,9 @@ class BriefingsIT {
                 client(cluster, "file push --mode=0755 " + init + " app1/sbin/init");
                 window.click("#plan-run");
                 assertFailedInstance(window);
+
+                window.act("member.restore", MEMBER);
+                assertReview(window, "restore", "may lose hard links and ACLs", "#plan-cancel");
             }
         }
     }
@@ -68,6 +77,40 @@ class BriefingsIT {
         window.click("#plan-cancel");
         client(cluster, "config unset app8 cluster.evacuate");
         await("the remedy is withdrawn").until(() -> !window.says("Move app8 first…"));
+    }
+
+    private static void assertOtherCoreJobs(LiveConsole window) {
+        define(window, DefinitionRequest.Kind.POOL, "", "dir");
+        assertReview(window, "pool", "second", "#plan-cancel");
+        define(window, DefinitionRequest.Kind.NETWORK, "default", "bridge");
+        assertReview(window, "network", "second", "#plan-cancel");
+        window.run("cluster.certificate");
+        window.click("#wizard-next");
+        assertReview(window, "certificate", "Every member is online", "#wizard-cancel");
+        window.run("member.add");
+        window.type("#join-name", "m4");
+        window.click("#wizard-next");
+        window.click("#wizard-next");
+        assertReview(window, "join", "m4 may join until", "#wizard-cancel");
+    }
+
+    private static void define(
+            LiveConsole window, DefinitionRequest.Kind kind, String project, String type) {
+        var wanted =
+                new DefinitionRequest(
+                        kind, project, "second", type, "", Map.of(), Map.of(), false, List.of());
+        Desktop.act(() ->
+                window.console()
+                        .shell()
+                        .actions()
+                        .propose(Requests.of(new DefinitionChange.Define(wanted))));
+    }
+
+    private static void assertReview(LiveConsole window, String job, String text, String cancel) {
+        window.awaitSaid(text);
+        window.photographInAllLooks("briefing-" + job);
+        assertThat(window.dialogFits()).as(job).isTrue();
+        window.click(cancel);
     }
 
     private static void assertShortPlan(LiveConsole window) {
