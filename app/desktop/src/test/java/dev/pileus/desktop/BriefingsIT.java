@@ -36,8 +36,7 @@ class BriefingsIT {
     @RealIncus
     void theWorstEffectComesFirst() throws Exception {
         try (var cluster = IncusCluster.start(ClusterOptions.size(3).inNamespaces())) {
-            launchTen(cluster);
-            try (var window =
+            launchTen(cluster); StockHome.trustedBy(cluster, Files.createDirectory(settings.resolve("colleague"))); try (var window =
                     LiveConsole.on(cluster, settings, image -> image.instances().size() == 10)) {
                 var shell = window.console().shell();
                 Desktop.act(() -> shell.activityOpen().set(false));
@@ -86,7 +85,7 @@ class BriefingsIT {
         assertReview(window, "network", "second", "#plan-cancel");
         window.run("cluster.certificate");
         window.click("#wizard-next");
-        assertReview(window, "certificate", "Every member is online", "#wizard-cancel");
+        assertReview(window, "certificate", "may be cut off", "#wizard-cancel");
         window.run("member.add");
         window.type("#join-name", "m4");
         window.click("#wizard-next");

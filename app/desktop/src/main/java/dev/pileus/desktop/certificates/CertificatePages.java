@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import javafx.scene.Node;
+import javafx.scene.Node;import javafx.beans.property.SimpleBooleanProperty;import dev.pileus.desktop.plan.BriefingPane;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
@@ -97,8 +97,8 @@ final class CertificatePages {
         sides.getChildren().forEach(side -> HBox.setHgrow(side, Priority.ALWAYS));
         var cluster = workflow.cluster();
         var clients = workflow.remotesThatExpect(Fingerprint.of(page.now())).size();
-        var form =
-                form().id("certificate-checks")
+        var effects = new VBox(); var briefing = new BriefingPane(effects, messages, new SimpleBooleanProperty(), _ -> List.of()); lifetime.follow(cluster, _ -> briefing.show(workflow.effects(page, messages))); var form =
+                form().id("certificate-checks").add(effects)
                         .add(sides)
                         .section(Phrase.of("certificate.checks"))
                         .changing(

@@ -1,5 +1,7 @@
 package dev.pileus.desktop.certificates;
 
+import dev.pileus.model.internal.briefing.PlanEffects;
+import dev.pileus.model.internal.effect.Briefing;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
 import dev.pileus.client.remotes.Remote;
@@ -196,7 +198,10 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
         return plan(page, _ -> {}).obstacles();
     }
 
-    private PlannedChange plan(Page.Check page, Consumer<Map<String, Presented>> presented) {
+    /// Returns what the replacement does to other clients. The checks stand for the plan's remarks.
+Briefing effects(Page.Check page, Messages messages) { return Briefing.of(PlanEffects.of(plan(page, _ -> {}), image()), List.of(), messages); }
+
+private PlannedChange plan(Page.Check page, Consumer<Map<String, Presented>> presented) {
         var client = new CertificateChange.Client(services.time(), connection::expect, presented);
         return new ClusterRequest.ReplaceCertificate(
                         Fingerprint.of(page.now()), IdentityPem.of(page.next()))
