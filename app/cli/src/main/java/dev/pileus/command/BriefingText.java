@@ -13,11 +13,14 @@ final class BriefingText {
 
     /// Returns the lines below the headline, with their grounds if details are wanted.
     static List<String> lines(Briefing briefing, Invocation invocation) {
-        var messages = invocation.messages();
+        return lines(briefing, invocation.messages(), invocation.showsDetails());
+    }
+
+    static List<String> lines(Briefing briefing, Messages messages, boolean withGrounds) {
         var texts = new ArrayList<String>();
         for (var line : briefing.lines()) {
             texts.add(remark(line.remark(), messages));
-            if (invocation.showsDetails()) {
+            if (withGrounds) {
                 line.grounds()
                         .forEach(ground -> texts.add("    " + messages.text(ground.sentences())));
             }

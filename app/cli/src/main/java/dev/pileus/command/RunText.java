@@ -72,7 +72,8 @@ record RunText(Invocation invocation) {
         if (!text(briefing.headline()).isEmpty()) {
             invocation.println(briefing.headline());
         }
-        BriefingText.lines(briefing, invocation).forEach(invocation::println);
+        // Starting the run accepts each warning for all that it names.
+        BriefingText.lines(briefing, invocation.messages(), true).forEach(invocation::println);
         print(briefing.notes());
         invocation.println("");
     }

@@ -2,6 +2,7 @@ package dev.pileus.desktop.rolling;
 
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.plan.BriefingPane;
+import dev.pileus.desktop.plan.RemarkBox;
 import dev.pileus.desktop.rolling.RollingWorkflow.Page;
 import dev.pileus.desktop.theme.TextRuler;
 import dev.pileus.desktop.theme.internal.LineCell;
@@ -10,9 +11,11 @@ import dev.pileus.model.rolling.Gate;
 import dev.pileus.model.rolling.report.PlanOutline;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.value.ObservableBooleanValue;
 import javafx.scene.Node;
@@ -50,8 +53,11 @@ record ChecksPage(Page.Checks page, Messages messages, Lifetime lifetime) {
                                 messages.text("rolling.checkAgain"),
                                 again)));
         nodes.addAll(GateList.of(messages, gates()));
-        page.briefing()
-                .notes()
+        var notes =
+                page.briefing().notes().stream()
+                        .collect(Collectors.partitioningBy(note -> note.tone() == Tone.NEUTRAL));
+        nodes.addAll(RemarkBox.byTone(notes.get(false), messages));
+        notes.get(true)
                 .forEach(note ->
                         nodes.add(Widgets.paragraph(messages.text(note.sentences()), "faint")));
         plan.acknowledgement()

@@ -15,6 +15,7 @@ import dev.pileus.model.text.Messages;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class RollingStartsTest {
@@ -141,6 +142,17 @@ class RollingStartsTest {
                         "web may lose hard links and ACLs",
                         "db stays stopped",
                         "web restarts");
+    }
+
+    @Test
+    void theReviewOfManyMembersSaysHowManyItCounts() {
+        var names = IntStream.rangeClosed(1, 42).mapToObj(number -> "m" + number).toList();
+        var image = Scene.of(Software.INCUS_NEWEST, names.toArray(String[]::new)).image();
+        var plan = RollingPlan.of(FakeConsole.request(RollingRequest.Job.REBOOT, names), image);
+        var english = new Messages(Language.ENGLISH, Clock.systemUTC());
+
+        assertThat(english.text(RollingBriefings.of(plan, List.of(), image, english).headline()))
+                .startsWith("On the first 40 of 42 members:");
     }
 
     private RollingPlan plan() {

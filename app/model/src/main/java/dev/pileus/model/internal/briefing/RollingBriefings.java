@@ -9,8 +9,8 @@ import dev.pileus.model.internal.maintenance.RunRestarts;
 import dev.pileus.model.plan.internal.Forecaster;
 import dev.pileus.model.rolling.RollingPlan;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
@@ -37,7 +37,13 @@ public final class RollingBriefings {
         }
         var effects = new ArrayList<Effect>();
         var restarts = new RunRestarts();
-        for (var member : leaving(plan, image)) {
+        var foreseen = foreseen(plan);
+        for (var member : foreseen) {
+            if (image.member(member)
+                    .filter(known -> known.condition() != MemberStatus.EVACUATED)
+                    .isEmpty()) {
+                continue;
+            }
             var forecast = Forecaster.INSTANCE.evacuation(image, member, plan.request().mode(), "");
             effects.addAll(MaintenanceEffects.of(forecast, image));
             restarts.add(image, forecast.plan());
@@ -49,20 +55,28 @@ public final class RollingBriefings {
         }
         // The run checks the quorum itself, for each turn.
         effects.removeIf(effect -> effect.subject().equals(Affected.DATABASE));
-        effects.replaceAll(restarts::inRun);
-        return Briefing.of(effects, remarks, messages);
+        var briefing = Briefing.of(restarts.effects(effects), remarks, messages);
+        if (foreseen.isEmpty() || foreseen.size() == plan.members().size()) {
+            return briefing;
+        }
+        var headline =
+                Phrase.of(
+                        "plan.effect.firstMembers",
+                        foreseen.size(),
+                        plan.members().size(),
+                        briefing.headline());
+        return Briefing.under(
+                new Remark(briefing.tone(), headline), briefing.lines(), briefing.notes());
     }
 
-    private static List<String> leaving(RollingPlan plan, ClusterImage image) {
-        if (!plan.request().job().evacuates()) {
-            return List.of();
+    /// Returns the members of the turns whose evacuations the plan has forecast.
+    private static List<String> foreseen(RollingPlan plan) {
+        var members = new ArrayList<String>();
+        for (var turn : plan.turns()) {
+            if (plan.request().job().evacuates() && members.size() < RunRestarts.MOST_FORECASTS) {
+                members.addAll(turn.members());
+            }
         }
-        return plan.turns().stream()
-                .flatMap(turn -> turn.members().stream())
-                .limit(RunRestarts.MOST_FORECASTS)
-                .flatMap(name -> image.member(name).stream())
-                .filter(member -> member.condition() != MemberStatus.EVACUATED)
-                .map(MemberImage::name)
-                .toList();
+        return members;
     }
 }

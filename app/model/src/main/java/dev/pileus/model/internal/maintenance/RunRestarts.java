@@ -1,6 +1,7 @@
 package dev.pileus.model.internal.maintenance;
 
 import dev.pileus.api.Instance;
+import dev.pileus.model.internal.effect.Affected;
 import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.plan.EvacuationMode;
 import dev.pileus.model.plan.EvacuationPlan;
@@ -9,6 +10,7 @@ import dev.pileus.model.plan.UserImpact;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -54,22 +56,37 @@ public final class RunRestarts {
         }
     }
 
-    /// Returns an effect of one evacuation as that of the whole run, with the remark that says so.
-    public Effect inRun(Effect effect) {
-        var name = effect.subject().name();
-        if (effect.equals(RsyncLosses.of(effect.subject()))) {
-            var grounds =
-                    Stream.concat(
-                            remark("plan.restarts.rsync", byRsync), effect.grounds().stream());
-            return effect.withGrounds(grounds.toList());
+    /// Returns the effects of the whole run, given those of its evacuations.
+    public List<Effect> effects(List<Effect> ofEvacuations) {
+        var rsync = remark("plan.restarts.rsync", byRsync).toList();
+        var effects = new ArrayList<Effect>();
+        for (var effect : ofEvacuations) {
+            if (effect.equals(RsyncLosses.of(effect.subject()))) {
+                effects.add(
+                        effect.withGrounds(
+                                Stream.concat(rsync.stream(), effect.grounds().stream()).toList()));
+            } else if (!effect.equals(Effect.restarts(effect.subject()))) {
+                effects.add(
+                        effect.kind() == Effect.Kind.DOWN_UNTIL_RESTORE
+                                ? duringTurn(effect)
+                                : effect);
+            }
         }
-        if (!effect.equals(Effect.restarts(effect.subject()))) {
-            return effect;
-        }
-        return twice.contains(name)
-                ? effect.because(Phrase.of("plan.effect.why.twice"))
-                        .withGrounds(remark("plan.restarts.twice", twice).toList())
-                : effect;
+        effects.addAll(restarts(twice, "plan.restarts.twice", Phrase.of("plan.effect.why.twice")));
+        effects.addAll(restarts(once, "plan.restarts.once", Phrase.verbatim("")));
+        return effects;
+    }
+
+    private static Effect duringTurn(Effect effect) {
+        return effect.because(Phrase.of("plan.effect.why.turn", effect.cause().reason()));
+    }
+
+    private static List<Effect> restarts(Set<String> names, String key, Phrase reason) {
+        var grounds = remark(key, names).toList();
+        return names.stream()
+                .map(Affected.Type.INSTANCE::named)
+                .map(subject -> Effect.restarts(subject).because(reason).withGrounds(grounds))
+                .toList();
     }
 
     public List<Remark> remarks() {

@@ -2,6 +2,7 @@ package dev.pileus.model.internal.briefing;
 
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.internal.effect.Briefing;
+import dev.pileus.model.internal.effect.EffectTexts;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
@@ -20,8 +21,7 @@ public final class Briefings {
 
     /// Returns the line of each effect as `KIND statement reason`.
     public static List<String> effects(PlannedChange plan, ClusterImage image) {
-        return of(plan, image).lines().stream()
-                .filter(line -> line.kind().isPresent())
+        return EffectTexts.lines(PlanEffects.of(plan, image)).stream()
                 .map(line ->
                         line.kind().orElseThrow() + " " + line.remark().sentences().in(ENGLISH))
                 .toList();
