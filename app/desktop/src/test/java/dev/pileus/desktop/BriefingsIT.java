@@ -36,7 +36,9 @@ class BriefingsIT {
     @RealIncus
     void theWorstEffectComesFirst() throws Exception {
         try (var cluster = IncusCluster.start(ClusterOptions.size(3).inNamespaces())) {
-            launchTen(cluster); StockHome.trustedBy(cluster, Files.createDirectory(settings.resolve("colleague"))); try (var window =
+            launchTen(cluster);
+            StockHome.trustedBy(cluster, Files.createDirectory(settings.resolve("colleague")));
+            try (var window =
                     LiveConsole.on(cluster, settings, image -> image.instances().size() == 10)) {
                 var shell = window.console().shell();
                 Desktop.act(() -> shell.activityOpen().set(false));

@@ -4,6 +4,7 @@ import dev.pileus.client.remotes.Remote;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.certificates.CertificateWorkflow.Page;
 import dev.pileus.desktop.certificates.CertificateWorkflow.Way;
+import dev.pileus.desktop.plan.BriefingPane;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.CheckList;
 import dev.pileus.desktop.wizards.CheckList.Check;
@@ -26,7 +27,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import javafx.scene.Node;import javafx.beans.property.SimpleBooleanProperty;import dev.pileus.desktop.plan.BriefingPane;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
@@ -97,8 +99,13 @@ final class CertificatePages {
         sides.getChildren().forEach(side -> HBox.setHgrow(side, Priority.ALWAYS));
         var cluster = workflow.cluster();
         var clients = workflow.remotesThatExpect(Fingerprint.of(page.now())).size();
-        var effects = new VBox(); var briefing = new BriefingPane(effects, messages, new SimpleBooleanProperty(), _ -> List.of()); lifetime.follow(cluster, _ -> briefing.show(workflow.effects(page, messages))); var form =
-                form().id("certificate-checks").add(effects)
+        var effects = new VBox();
+        var briefing =
+                new BriefingPane(effects, messages, new SimpleBooleanProperty(), _ -> List.of());
+        lifetime.follow(cluster, _ -> briefing.show(workflow.effects(page, messages)));
+        var form =
+                form().id("certificate-checks")
+                        .add(effects)
                         .add(sides)
                         .section(Phrase.of("certificate.checks"))
                         .changing(

@@ -1,7 +1,5 @@
 package dev.pileus.desktop.certificates;
 
-import dev.pileus.model.internal.briefing.PlanEffects;
-import dev.pileus.model.internal.effect.Briefing;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
 import dev.pileus.client.remotes.Remote;
@@ -20,6 +18,8 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.exports.TypedPath;
+import dev.pileus.model.internal.briefing.PlanEffects;
+import dev.pileus.model.internal.effect.Briefing;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.request.ClusterRequest;
 import dev.pileus.model.request.PlanningContext;
@@ -199,9 +199,11 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
     }
 
     /// Returns what the replacement does to other clients. The checks stand for the plan's remarks.
-Briefing effects(Page.Check page, Messages messages) { return Briefing.of(PlanEffects.of(plan(page, _ -> {}), image()), List.of(), messages); }
+    Briefing effects(Page.Check page, Messages messages) {
+        return Briefing.of(PlanEffects.of(plan(page, _ -> {}), image()), List.of(), messages);
+    }
 
-private PlannedChange plan(Page.Check page, Consumer<Map<String, Presented>> presented) {
+    private PlannedChange plan(Page.Check page, Consumer<Map<String, Presented>> presented) {
         var client = new CertificateChange.Client(services.time(), connection::expect, presented);
         return new ClusterRequest.ReplaceCertificate(
                         Fingerprint.of(page.now()), IdentityPem.of(page.next()))
