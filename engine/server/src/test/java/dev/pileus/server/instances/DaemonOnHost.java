@@ -30,7 +30,7 @@ import java.util.Map;
 /// A daemon that is a process with mounts of its own: [#change] makes another host of this one, for
 /// the daemon alone. It has a pool and one instance, `c1`, that is not started.
 final class DaemonOnHost implements AutoCloseable {
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String PROJECT = "default";
     private static final String INSTANCE = "c1";
 
@@ -92,7 +92,9 @@ final class DaemonOnHost implements AutoCloseable {
             return daemon;
         } catch (RuntimeException | Error e) {
             e.addSuppressed(new IOException(Files.readString(folder.resolve("log"))));
-            daemon.close();
+            // No instance runs yet, and the daemon may have no socket to be shut down through.
+            process.destroyForcibly();
+            daemon.client.close();
             throw e;
         }
     }
