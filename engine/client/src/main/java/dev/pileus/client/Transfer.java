@@ -324,6 +324,7 @@ final class Transfer {
 
             @Override
             public void writeTo(BufferedSink sink) throws IOException {
+                sendHeaders(sink);
                 var output =
                         new BufferedOutputStream(sink.outputStream(), PIECE) {
                             @Override
@@ -336,6 +337,12 @@ final class Transfer {
                 output.flush();
             }
         };
+    }
+
+    /// Sends the headers ahead of the body, whose source may be slow: Incus 7 hangs up on a new
+    /// connection that has sent none after 3 s.
+    private static void sendHeaders(BufferedSink sink) throws IOException {
+        sink.flush();
     }
 
     private static InputStream open(Path source) {
@@ -420,6 +427,7 @@ final class Transfer {
 
         @Override
         public void writeTo(BufferedSink sink) throws IOException {
+            sendHeaders(sink);
             copy(source.open(), sink::write, progress);
         }
     }
