@@ -1,0 +1,85 @@
+# shellcheck shell=sh
+# Prints what a member's host knows about its daemon, as lines of the form "pileus:KEY VALUE". It writes no file, since
+# the disk may be full, and never uses the daemon's socket, which would make systemd start the daemon.
+# Arguments: ADDRESS "HOST/PORT..." STATE-DIRECTORY...
+export LC_ALL=C
+PATH=$PATH:/usr/sbin:/sbin
+address=$1 peers=$2
+shift 2
+say() { sed "s/^/pileus:$1 /"; }
+echo
+date +%s | say time
+
+# A host that has moved from LXD to Incus has both directories, so the newer database counts.
+state=
+for candidate; do
+    if cat "$candidate"/database/local.db "$candidate"/database/local.db-wal 2>/dev/null | grep -aqF "$address" &&
+        { [ -z "$state" ] || [ -n "$(find "$candidate/database/local.db" -newer "$state/database/local.db")" ]; }; then
+        state=$candidate
+    fi
+done
+for candidate; do
+    [ -n "$state" ] || [ ! -d "$candidate/database" ] || state=$candidate
+done
+[ -n "$state" ] || exit 0
+echo "$state" | say directory
+cd "$state" || exit
+
+if [ -e daemon.lock ]; then
+    product=PILEUS units=pileus-engine:/var/lib/pileus/engine files=daemon.log
+elif [ -e devlxd ] && [ ! -e guestapi ]; then
+    product=LXD units="snap.lxd.daemon:/var/snap/lxd/common/lxd lxd:/var/lib/lxd" files="logs/lxd.log /var/log/lxd/lxd.log"
+else
+    product=INCUS units=incus:/var/lib/incus files="logs/incusd.log /var/log/incus/incusd.log /var/log/incus/incus.log"
+fi
+echo $product | say product
+
+# The daemon is the process that has this database open; a container may run another one under the same path.
+database=$(stat -Lc %d:%i database/local.db)
+grep -lsxE 'incusd|lxd|java|pileus.*' /proc/[0-9]*/comm | cut -d/ -f3 | while read -r pid; do
+    find "/proc/$pid/fd" -lname '*/local.db' -exec stat -Lc %d:%i {} + 2>/dev/null | grep -qxF "$database" && echo "$pid"
+done | say pid
+
+timeout 3 stat -fc '%f %S %d %c' database | say space
+timeout 3 du -sk database | cut -f1 | say size
+[ ! -e database/patch.global.sql ] || echo yes | say patch
+ip -o address 2>/dev/null | awk '{ sub("/.*", "", $4); print $4 }' | head -n 2000 | say address
+timeout 3 ss -Hltnp "sport = :${address##*:}" 2>/dev/null | awk '{ print $4, $6 }' | head -n 20 | say listener
+for name in server cluster; do
+    sed -n '/BEGIN CERTIFICATE/,/END CERTIFICATE/p' $name.crt 2>/dev/null | head -n 200 | say $name
+done
+
+unit=
+for known in $units; do
+    name=${known%:*}.service
+    if definition=$(timeout 3 systemctl cat "$name" 2>/dev/null) && {
+        [ "$(stat -Lc %d:%i "${known#*:}" 2>/dev/null)" = "$(stat -c %d:%i .)" ] || echo "$definition" | grep -qwF "$state"
+    }; then
+        unit=$name
+    fi
+done
+if [ -n "$unit" ]; then
+    timeout 3 systemctl show -p Id,ActiveState,SubState,MainPID,InvocationID,NRestarts "$unit" | say unit
+    timeout 6 journalctl -q -n 200 -o json --output-fields=MESSAGE,_SYSTEMD_INVOCATION_ID "_SYSTEMD_UNIT=$unit" | say journal
+fi
+for file in $files; do
+    if [ -s "$file" ]; then
+        tail -c 65536 "$file" | tr -d '\000' | tail -n 40 | cut -c 1-1000 | say file
+        break
+    fi
+done
+
+if command -v bash >/dev/null; then
+    for peer in $peers; do
+        {
+            # shellcheck disable=SC2016 # The inner shell expands it.
+            error=$(timeout 4 bash -c ': </dev/tcp/$0' "$peer" 2>&1)
+            case $?$error in
+                0) echo "$peer OPEN" ;;
+                *refused*) echo "$peer REFUSED" ;;
+                124* | *unreachable* | *"No route"*) echo "$peer SILENT" ;;
+            esac
+        } | say peer &
+    done
+    wait
+fi
