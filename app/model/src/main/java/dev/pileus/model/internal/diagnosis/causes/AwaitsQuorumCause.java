@@ -1,0 +1,35 @@
+package dev.pileus.model.internal.diagnosis.causes;
+
+import dev.pileus.model.internal.diagnosis.evidence.ClusterEvidence;
+import dev.pileus.model.internal.diagnosis.evidence.MemberReading;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Tone;
+import java.util.Optional;
+
+/// The daemon answers, but too few voters work. The fault is that of other members.
+final class AwaitsQuorumCause implements OutageCause {
+
+    @Override
+    public String code() {
+        return "AWAITS_QUORUM";
+    }
+
+    @Override
+    public Optional<OutageFinding> find(MemberReading member, ClusterEvidence cluster) {
+        if (cluster.roster().hasLeader() || !member.listens() || cluster.voters().isEmpty()) {
+            return Optional.empty();
+        }
+        var missing =
+                cluster.voters().stream()
+                        .filter(voter -> !OutageCauses.canVote(voter, cluster))
+                        .toList();
+        if (cluster.voters().size() - missing.size() >= cluster.majority()) {
+            return Optional.empty();
+        }
+        var evidence =
+                Phrase.of("diagnosis.evidence.quorum", cluster.majority(), cluster.voters().size());
+        return Optional.of(
+                found(member, evidence, EvidenceTexts.names(missing.stream()))
+                        .withTone(Tone.NEUTRAL));
+    }
+}

@@ -1,0 +1,40 @@
+package dev.pileus.model.internal.diagnosis.causes;
+
+import dev.pileus.model.internal.diagnosis.evidence.ClusterEvidence;
+import dev.pileus.model.internal.diagnosis.evidence.HostState;
+import dev.pileus.model.internal.diagnosis.evidence.MemberReading;
+import dev.pileus.model.internal.diagnosis.evidence.PortReading;
+import dev.pileus.model.text.Phrase;
+import java.util.Optional;
+
+/// Nothing responds at the member's address, neither to this computer nor to another host.
+final class HostUnreachableCause implements OutageCause {
+
+    @Override
+    public String code() {
+        return "HOST_UNREACHABLE";
+    }
+
+    @Override
+    public Optional<OutageFinding> find(MemberReading member, ClusterEvidence cluster) {
+        var dials =
+                cluster.withHost().stream().flatMap(other -> other.dial(member).stream()).toList();
+        boolean silentHere =
+                member.port().state() == PortReading.State.SILENT && cluster.reachesMembers();
+        if (member.responds()
+                || !dials.stream().allMatch(HostState.Dial.SILENT::equals)
+                || (!silentHere && dials.isEmpty())) {
+            return Optional.empty();
+        }
+        var witnesses = cluster.withHost().stream().filter(other -> other.dial(member).isPresent());
+        return Optional.of(
+                found(member, EvidenceTexts.port(member))
+                        .and(Optional.of(EvidenceTexts.host(member)))
+                        .and(
+                                Optional.of(
+                                                Phrase.of(
+                                                        "diagnosis.evidence.unreached",
+                                                        EvidenceTexts.names(witnesses)))
+                                        .filter(_ -> !dials.isEmpty())));
+    }
+}

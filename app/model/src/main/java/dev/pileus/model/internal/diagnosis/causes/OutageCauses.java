@@ -1,0 +1,80 @@
+package dev.pileus.model.internal.diagnosis.causes;
+
+import dev.pileus.model.internal.diagnosis.evidence.ClusterEvidence;
+import dev.pileus.model.internal.diagnosis.evidence.MemberReading;
+import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/// The registry of all [OutageCause]s. Those that other code refers to have a constant.
+public final class OutageCauses {
+    public static final OutageCause LEFT_OUT = new LeftOutCause();
+    public static final OutageCause HOST_UNREACHABLE = new HostUnreachableCause();
+    public static final OutageCause DATABASE_DAMAGED = new DatabaseDamagedCause();
+    public static final OutageCause VERSION_BEHIND = new VersionBehindCause();
+    public static final OutageCause CERTIFICATE_EXPIRED = new CertificateExpiredCause();
+    public static final OutageCause CERTIFICATE_DIFFERS = new CertificateDiffersCause();
+    public static final OutageCause DAEMON_STOPPED = new DaemonStoppedCause();
+    public static final OutageCause AWAITS_UPDATE = new AwaitsUpdateCause();
+    public static final OutageCause AWAITS_QUORUM = new AwaitsQuorumCause();
+    public static final OutageCause UNKNOWN = new UnknownCause();
+
+    /// The faults of a member itself, in the order in which they should be mended.
+    private static final List<OutageCause> FAULTS =
+            List.of(
+                    HOST_UNREACHABLE,
+                    new DiskFullCause(),
+                    new AddressGoneCause(),
+                    new AddressTakenCause(),
+                    DATABASE_DAMAGED,
+                    VERSION_BEHIND,
+                    CERTIFICATE_EXPIRED,
+                    CERTIFICATE_DIFFERS,
+                    new NotTrustedCause(),
+                    new CutOffCause(),
+                    DAEMON_STOPPED);
+
+    /// What is said of a member without a fault. The first that applies counts.
+    private static final List<OutageCause> OTHERWISE =
+            List.of(AWAITS_UPDATE, AWAITS_QUORUM, UNKNOWN);
+
+    private OutageCauses() {}
+
+    /// Returns all that the evidence shows about a member, the cause of its outage first; empty if
+    /// it is fine.
+    public static List<OutageFinding> of(MemberReading member, ClusterEvidence cluster) {
+        var leftOut = LEFT_OUT.find(member, cluster);
+        if (leftOut.isPresent()) {
+            return List.of(leftOut.get());
+        }
+        var findings = faults(member, cluster);
+        if (!explains(findings)) {
+            OTHERWISE.stream()
+                    .flatMap(cause -> cause.find(member, cluster).stream())
+                    .findFirst()
+                    .ifPresent(findings::addFirst);
+        }
+        return findings;
+    }
+
+    /// Returns whether nothing is known to keep a member from taking part in the database.
+    public static boolean canVote(MemberReading member, ClusterEvidence cluster) {
+        return member.listens() && !explains(faults(member, cluster));
+    }
+
+    private static List<OutageFinding> faults(MemberReading member, ClusterEvidence cluster) {
+        var findings = new ArrayList<OutageFinding>();
+        for (var cause : FAULTS) {
+            if (!cause.isSymptom() || !explains(findings)) {
+                cause.find(member, cluster).ifPresent(findings::add);
+            }
+        }
+        findings.sort(Comparator.comparing(finding -> finding.tone() != Tone.DANGER));
+        return findings;
+    }
+
+    private static boolean explains(List<OutageFinding> findings) {
+        return findings.stream().anyMatch(finding -> finding.tone() == Tone.DANGER);
+    }
+}

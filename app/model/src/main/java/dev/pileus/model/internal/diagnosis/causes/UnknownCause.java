@@ -1,0 +1,47 @@
+package dev.pileus.model.internal.diagnosis.causes;
+
+import dev.pileus.model.internal.diagnosis.evidence.ClusterEvidence;
+import dev.pileus.model.internal.diagnosis.evidence.MemberReading;
+import dev.pileus.model.text.Phrase;
+import java.util.Optional;
+
+/// Stands for the lack of evidence, and lists what was seen.
+final class UnknownCause implements OutageCause {
+
+    @Override
+    public String code() {
+        return "UNKNOWN";
+    }
+
+    @Override
+    public Optional<OutageFinding> find(MemberReading member, ClusterEvidence cluster) {
+        if (member.isUp()) {
+            return Optional.empty();
+        }
+        var words =
+                Optional.of(member.port().words())
+                        .filter(text ->
+                                member.port().answers()
+                                        && member.version().isEmpty()
+                                        && !text.isEmpty());
+        var finding =
+                found(member, EvidenceTexts.port(member))
+                        .and(words.map(EvidenceTexts::said))
+                        .and(
+                                member.listed()
+                                        .map(entry ->
+                                                Phrase.of(
+                                                        "diagnosis.evidence.listed",
+                                                        entry.status(),
+                                                        entry.message())))
+                        .and(
+                                Optional.of(member.relayed().words())
+                                        .filter(text -> !text.isEmpty())
+                                        .map(text -> Phrase.of("diagnosis.evidence.relayed", text)))
+                        .and(Optional.of(EvidenceTexts.host(member)));
+        return Optional.of(
+                member.state().isPresent()
+                        ? finding
+                        : finding.withNext(Phrase.of("diagnosis.unknown.noHost", member.name())));
+    }
+}
