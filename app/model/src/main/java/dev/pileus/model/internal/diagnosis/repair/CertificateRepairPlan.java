@@ -1,0 +1,316 @@
+package dev.pileus.model.internal.diagnosis.repair;
+
+import dev.pileus.base.internal.ShellWords;
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.change.internal.HostChange;
+import dev.pileus.model.connections.Opening;
+import dev.pileus.model.internal.diagnosis.ClusterDiagnosis;
+import dev.pileus.model.internal.diagnosis.DiagnosisService;
+import dev.pileus.model.internal.diagnosis.MemberDiagnosis;
+import dev.pileus.model.internal.diagnosis.causes.EvidenceTexts;
+import dev.pileus.model.internal.diagnosis.causes.OutageCauses;
+import dev.pileus.model.internal.diagnosis.evidence.ClusterEvidence;
+import dev.pileus.model.internal.diagnosis.evidence.HostState;
+import dev.pileus.model.internal.diagnosis.evidence.MemberReading;
+import dev.pileus.model.internal.diagnosis.evidence.Roster;
+import dev.pileus.model.internal.effect.Affected;
+import dev.pileus.model.internal.effect.Affecting;
+import dev.pileus.model.internal.effect.Effect;
+import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.rolling.RollingRunner;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import dev.pileus.trust.ClientIdentity;
+import dev.pileus.trust.Fingerprint;
+import dev.pileus.trust.IdentityPem;
+import dev.pileus.trust.ServerCertificates;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/// Puts one valid cluster certificate on the members through their hosts: the cluster's own if it
+/// is valid, and otherwise a new one. The key travels on standard input and output only.
+///
+/// @param fresh the new certificate; empty if a member's is copied
+record CertificateRepairPlan(HostRepairSteps shared, Optional<ClientIdentity> fresh)
+        implements StepPlan, HostChange, Affecting {
+    private static final Predicate<MemberDiagnosis> ACCEPTED =
+            member ->
+                    (member.reading().isUp() || !member.isFaulty())
+                            && !member.has(OutageCauses.CERTIFICATE_EXPIRED);
+
+    /// Keeps the old pair, and writes the new one beside it. `cluster.crt` may be a link to
+    /// `server.crt`.
+    private static final String STAGE =
+            """
+            cd %1$s && umask 077 && pair=$(cat) && mkdir -p %2$s &&
+            { [ -e %2$s/cluster.key ] || cp -pL cluster.crt cluster.key %2$s; } &&
+            printf '%%s\\n' "${pair%%%%#*}" > cluster.crt.new && printf '%%s\\n' "${pair#*#}" > cluster.key.new &&
+            chmod 644 cluster.crt.new && sync %2$s/* cluster.crt.new cluster.key.new\
+            """;
+
+    private static final String INSTALL =
+            "cd %s && mv cluster.key.new cluster.key && mv cluster.crt.new cluster.crt";
+
+    static Optional<WayOut> offer(ClusterDiagnosis diagnosis) {
+        var evidence = diagnosis.evidence();
+        var differing =
+                diagnosis.members().stream()
+                        .filter(member -> member.has(OutageCauses.CERTIFICATE_DIFFERS))
+                        .toList();
+        boolean expiryHarms =
+                diagnosis.members().stream()
+                        .flatMap(member -> member.findings().stream())
+                        .anyMatch(finding ->
+                                finding.is(OutageCauses.CERTIFICATE_EXPIRED)
+                                        && finding.tone() == Tone.DANGER);
+        if (differing.isEmpty() && !expiryHarms) {
+            return Optional.empty();
+        }
+        var members =
+                evidence.certificate().filter(evidence::hasExpired).isPresent()
+                        ? diagnosis.members().stream()
+                                .filter(member ->
+                                        !member.has(OutageCauses.HOST_UNREACHABLE)
+                                                && !member.has(OutageCauses.LEFT_OUT))
+                        : differing.stream();
+        return Optional.of(
+                new WayOut(
+                        WayOut.Kind.CERTIFICATE,
+                        members.map(MemberDiagnosis::name).toList(),
+                        true));
+    }
+
+    static CertificateRepairPlan of(HostRepairSteps shared) {
+        var evidence = shared.diagnosis().evidence();
+        var names = new LinkedHashSet<String>();
+        var addresses = new HashSet<String>();
+        for (var member : evidence.members()) {
+            if (member.name().matches("[\\w.-]+")) {
+                names.add(member.name());
+            }
+            member.address()
+                    .ifPresent(address ->
+                            (address.ip().isPresent() ? addresses : names).add(address.host()));
+        }
+        var generator =
+                new ServerCertificates(shared.service().sources().clock(), new SecureRandom());
+        return new CertificateRepairPlan(
+                shared,
+                evidence.certificate()
+                        .filter(evidence::hasExpired)
+                        .map(_ -> generator.create(List.copyOf(names), addresses)));
+    }
+
+    private ClusterEvidence evidence() {
+        return shared.diagnosis().evidence();
+    }
+
+    private X509Certificate certificate() {
+        return fresh.map(ClientIdentity::certificate).or(evidence()::certificate).orElseThrow();
+    }
+
+    private Optional<MemberReading> donor() {
+        return evidence().withHost().stream()
+                .filter(member ->
+                        member.state()
+                                .flatMap(HostState::clusterCertificate)
+                                .equals(evidence().certificate()))
+                .findFirst();
+    }
+
+    private List<MemberReading> running() {
+        return shared.members().stream()
+                .filter(member -> member.state().filter(state -> !state.isStopped()).isPresent())
+                .toList();
+    }
+
+    private String folder() {
+        return shared.archive().replace("database", "certificate").replace(".tar.gz", "");
+    }
+
+    /// Returns whether clients expect another certificate, judging by this console.
+    private boolean isNewToClients() {
+        return fresh.isPresent()
+                || (!evidence().roster().hasLeader()
+                        && shared.service()
+                                .sources()
+                                .connection()
+                                .current()
+                                .pin()
+                                .filter(pin -> !pin.equals(Fingerprint.of(certificate())))
+                                .isPresent());
+    }
+
+    @Override
+    public String key() {
+        return "diagnosis.certificate.";
+    }
+
+    @Override
+    public List<Object> arguments() {
+        return List.of(shared.way().names(), Fingerprint.of(certificate()).shortForm(), folder());
+    }
+
+    @Override
+    public boolean isNoticed() {
+        return true;
+    }
+
+    @Override
+    public List<Remark> obstacles() {
+        var obstacles =
+                new ArrayList<>(
+                        shared.members().stream()
+                                .flatMap(member -> HostRepairSteps.obstacle(member).stream())
+                                .toList());
+        if (fresh.isEmpty() && donor().isEmpty()) {
+            obstacles.add(new Remark(Tone.DANGER, text("noDonor")));
+        }
+        if (fresh.isPresent() && evidence().roster().source() == Roster.Source.ADDRESSES) {
+            obstacles.add(new Remark(Tone.DANGER, text("noMembers")));
+        }
+        return obstacles;
+    }
+
+    @Override
+    public List<Remark> cautions() {
+        var missed =
+                shared.diagnosis().members().stream()
+                        .filter(member -> member.has(OutageCauses.HOST_UNREACHABLE))
+                        .map(MemberDiagnosis::reading)
+                        .toList();
+        return fresh.isEmpty() || missed.isEmpty()
+                ? List.of()
+                : List.of(
+                        Remark.caution(
+                                "diagnosis.certificate.missed",
+                                EvidenceTexts.names(missed.stream())));
+    }
+
+    @Override
+    public List<Effect> effects(ClusterImage image) {
+        var effects = new ArrayList<>(running().stream().map(HostRepairSteps::restarts).toList());
+        if (isNewToClients()) {
+            effects.add(
+                    Effect.of(
+                                    Effect.Kind.DOWN,
+                                    Affected.Type.CLIENT.named(""),
+                                    "diagnosis.effect.clients")
+                            .certainIf(false)
+                            .because(text("clients")));
+        }
+        return effects;
+    }
+
+    /// Writes the pair everywhere before any member uses it, so that a failure there changes
+    /// nothing.
+    @Override
+    public List<Step> steps() {
+        var steps = new ArrayList<>(List.of(shared.recheck()));
+        if (!obstacles().isEmpty()) {
+            return steps;
+        }
+        for (var member : shared.members()) {
+            var command = STAGE.formatted(directory(member), folder());
+            steps.add(
+                    HostRepairSteps.step(
+                            member.name(), "stage", "", new Stage(this, member, command)));
+        }
+        shared.members()
+                .forEach(member ->
+                        steps.add(
+                                shared.on(
+                                        member, "install", INSTALL.formatted(directory(member)))));
+        if (isNewToClients()) {
+            steps.add(
+                    HostRepairSteps.step(
+                            Fingerprint.of(certificate()).shortForm(),
+                            "pin",
+                            "",
+                            new Pin(shared.service(), certificate())));
+        }
+        running().forEach(member -> steps.add(shared.restart(member)));
+        steps.add(shared.readBack(running(), ACCEPTED));
+        return steps;
+    }
+
+    private static String directory(MemberReading member) {
+        return ShellWords.quotedIfNeeded(member.state().orElseThrow().directory());
+    }
+
+    /// Reads the pair of the member that has the right certificate, and checks that its key fits.
+    private ClientIdentity fetch() {
+        var donor = donor().orElseThrow();
+        try {
+            var parts =
+                    shared.run(
+                                    donor,
+                                    "cd %s && echo '#' && cat cluster.crt && echo '#' && cat cluster.key"
+                                            .formatted(directory(donor)),
+                                    "")
+                            .split("#", -1);
+            var identity =
+                    new IdentityPem(parts[parts.length - 2], parts[parts.length - 1]).identity();
+            if (identity.certificate().equals(certificate())) {
+                return identity;
+            }
+        } catch (IllegalArgumentException | FailedException unusable) {
+            // Drops the message, which may quote the key.
+        }
+        throw new FailedException(Phrase.of("diagnosis.certificate.unusable", donor.name()));
+    }
+
+    private record Stage(CertificateRepairPlan plan, MemberReading member, String command)
+            implements Task {
+        @Override
+        public void run(ServerApi server) {
+            var pair = IdentityPem.of(plan.fresh.orElseGet(plan::fetch));
+            plan.shared.run(member, command, pair.certificate().strip() + "#" + pair.key().strip());
+        }
+    }
+
+    /// Makes this console expect the certificate, and keeps the host access, which is saved by
+    /// certificate.
+    private record Pin(DiagnosisService service, X509Certificate certificate) implements Task {
+        @Override
+        public void run(ServerApi server) {
+            var sources = service.sources();
+            var connection = sources.connection();
+            var next = Fingerprint.of(certificate);
+            var saved =
+                    RollingRunner.hosts(connection, sources.book().directory(), sources.clock())
+                            .saved();
+            try {
+                connection.expect(Set.of(next));
+                sources.book()
+                        .expect(
+                                connection.current().pin().orElse(next),
+                                List.of(certificate),
+                                connection);
+            } catch (IOException unwritable) {
+                throw new FailedException(Phrase.of("opening.notSaved", unwritable.toString()));
+            }
+            if (saved.isPresent()
+                    && sources.connector().openUnanswered(connection.current())
+                            instanceof Opening.Opened(var renewed)) {
+                try (renewed) {
+                    RollingRunner.hosts(renewed, sources.book().directory(), sources.clock())
+                            .save(saved.get());
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package dev.pileus.model.internal.diagnosis.repair;
+
+import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.internal.HostChange;
+import dev.pileus.model.internal.diagnosis.ClusterDiagnosis;
+import dev.pileus.model.internal.diagnosis.MemberDiagnosis;
+import dev.pileus.model.internal.diagnosis.causes.OutageCauses;
+import dev.pileus.model.internal.diagnosis.causes.OutageFinding;
+import dev.pileus.model.internal.diagnosis.evidence.HostState;
+import dev.pileus.model.internal.diagnosis.evidence.MemberReading;
+import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Starts a member's daemon, after a backup of the database that the start may migrate or cut.
+record DaemonStartPlan(HostRepairSteps shared) implements StepPlan, HostChange {
+    private static final Predicate<MemberDiagnosis> RUNS =
+            member -> member.reading().isUp() || !member.isFaulty();
+
+    /// Also offers a start after a cause that only the log tells, since the log does not show that
+    /// it was mended.
+    static Stream<WayOut> offers(ClusterDiagnosis diagnosis) {
+        return diagnosis.faulty().stream()
+                .filter(member ->
+                        member.reading()
+                                .state()
+                                .filter(HostState::isStopped)
+                                .flatMap(HostState::unit)
+                                .isPresent())
+                .filter(member -> member.findings().stream().allMatch(DaemonStartPlan::allowsStart))
+                .map(member ->
+                        new WayOut(
+                                WayOut.Kind.START,
+                                List.of(member.name()),
+                                member.has(OutageCauses.DAEMON_STOPPED)));
+    }
+
+    private static boolean allowsStart(OutageFinding finding) {
+        return finding.tone() != Tone.DANGER
+                || Stream.of(
+                                OutageCauses.DAEMON_STOPPED,
+                                OutageCauses.DATABASE_DAMAGED,
+                                OutageCauses.VERSION_BEHIND)
+                        .anyMatch(finding::is);
+    }
+
+    private MemberReading member() {
+        return shared.members().getFirst();
+    }
+
+    @Override
+    public String key() {
+        return "diagnosis.start.";
+    }
+
+    @Override
+    public List<Object> arguments() {
+        return List.of(
+                member().name(),
+                HostRepairSteps.commands(member()).stateDirectory() + "/" + shared.archive());
+    }
+
+    @Override
+    public boolean isNoticed() {
+        return true;
+    }
+
+    @Override
+    public List<Remark> obstacles() {
+        return HostRepairSteps.obstacle(member())
+                .or(() -> HostRepairSteps.lackOfRoom(member()))
+                .stream()
+                .toList();
+    }
+
+    @Override
+    public List<Remark> cautions() {
+        var cautions = new ArrayList<Remark>();
+        if (!shared.way().recommended()) {
+            cautions.add(
+                    Remark.caution(
+                            "diagnosis.start.unmended",
+                            shared.diagnosis()
+                                    .member(member().name())
+                                    .orElseThrow()
+                                    .remark()
+                                    .headline()));
+        }
+        if (member().state().orElseThrow().hasPatch()) {
+            cautions.add(Remark.caution("diagnosis.start.patch"));
+        }
+        if (!shared.diagnosis().evidence().roster().hasLeader()) {
+            cautions.add(Remark.caution("diagnosis.start.leftOut", member().name()));
+        }
+        return cautions;
+    }
+
+    @Override
+    public List<Step> steps() {
+        var member = member();
+        return List.of(
+                shared.recheck(),
+                shared.on(
+                        member,
+                        "backUp",
+                        HostRepairSteps.commands(member).backUp(shared.archive())),
+                shared.on(
+                        member,
+                        "start",
+                        member.state().flatMap(HostState::unit).orElseThrow().startCommand()),
+                shared.readBack(List.of(member), RUNS));
+    }
+}

@@ -1,0 +1,247 @@
+package dev.pileus.model.internal.diagnosis.repair;
+
+import dev.pileus.base.internal.Deadline;
+import dev.pileus.base.internal.Retry;
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.StepPlan.Step;
+import dev.pileus.model.internal.diagnosis.ClusterDiagnosis;
+import dev.pileus.model.internal.diagnosis.DiagnosisService;
+import dev.pileus.model.internal.diagnosis.MemberDiagnosis;
+import dev.pileus.model.internal.diagnosis.evidence.DaemonUnit;
+import dev.pileus.model.internal.diagnosis.evidence.HostReading;
+import dev.pileus.model.internal.diagnosis.evidence.HostState;
+import dev.pileus.model.internal.diagnosis.evidence.MemberReading;
+import dev.pileus.model.internal.effect.Affected;
+import dev.pileus.model.internal.effect.Effect;
+import dev.pileus.model.internal.readback.ResultFinding;
+import dev.pileus.model.internal.steps.ContextTask;
+import dev.pileus.model.internal.steps.StepContext;
+import dev.pileus.model.repair.AdminCommands;
+import dev.pileus.model.repair.ManualCommands;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/// The steps that the ways out share. Each plan begins and ends with a new diagnosis.
+record HostRepairSteps(WayOut way, DiagnosisService service, ClusterDiagnosis diagnosis) {
+    private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(10);
+
+    /// Limits the wait for the members to come back. One that waits for an update looks once a
+    /// minute.
+    private static final Duration RETURN_TIMEOUT = Duration.ofMinutes(3);
+
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+
+    /// The bytes that must stay free after a backup of the database.
+    private static final long RESERVE = 64L << 20;
+
+    /// Ends a daemon that outlasts its restart by 15 s; Incus ignores SIGTERM while it waits for a
+    /// quorum.
+    private static final String FORCED_RESTART =
+            """
+            old=$(systemctl show -p MainPID %1$s) && %2$s || exit
+            for second in $(seq 15); do [ "$(systemctl show -p MainPID %1$s)" = "$old" ] || exit 0; sleep 1; done
+            systemctl kill --kill-who=main --signal=KILL %1$s || true\
+            """;
+
+    /// Returns the members that the way out names.
+    List<MemberReading> members() {
+        return diagnosis.evidence().members().stream()
+                .filter(member -> way.members().contains(member.name()))
+                .toList();
+    }
+
+    /// Returns the name of the database's backup in a state directory.
+    String archive() {
+        return ManualCommands.copyAt(diagnosis.evidence().at());
+    }
+
+    static AdminCommands commands(MemberReading member) {
+        var state = member.state().orElseThrow();
+        return AdminCommands.usual(state.product()).in(state.directory());
+    }
+
+    /// Returns why the daemon of a member cannot be started or restarted.
+    static Optional<Remark> obstacle(MemberReading member) {
+        if (member.host() instanceof HostReading.Unread unread) {
+            return Optional.of(
+                    new Remark(
+                            Tone.DANGER,
+                            Phrase.of("diagnosis.obstacle.host", member.name()),
+                            unread.reason()));
+        }
+        var state = member.state().orElseThrow();
+        if (state.ownAddresses().isEmpty()) {
+            return Optional.of(Remark.danger("rollingrun.host.unidentified", state.directory()));
+        }
+        return state.unit().isEmpty()
+                ? Optional.of(Remark.danger("diagnosis.obstacle.unit", member.name()))
+                : Optional.empty();
+    }
+
+    /// Returns an obstacle if a backup of the database could fill the member's disk.
+    static Optional<Remark> lackOfRoom(MemberReading member) {
+        long needed = member.state().flatMap(HostState::databaseSize).orElse(0L) + RESERVE;
+        return member.state()
+                .flatMap(HostState::space)
+                .filter(space -> space.bytes() < needed)
+                .map(_ ->
+                        Remark.danger(
+                                "diagnosis.obstacle.room",
+                                member.name(),
+                                new Phrase.Bytes(needed)));
+    }
+
+    static Effect restarts(MemberReading member) {
+        boolean snap =
+                member.state().flatMap(HostState::unit).filter(DaemonUnit::isSnap).isPresent();
+        return Effect.of(
+                        Effect.Kind.RESTARTS,
+                        Affected.Type.MEMBER.named(member.name()),
+                        "repair.effect.daemon")
+                .because(Phrase.of(snap ? "diagnosis.effect.snap" : "diagnosis.effect.instances"));
+    }
+
+    static Step step(String subject, String action, String command, StepPlan.Task task) {
+        return new Step(
+                subject, Phrase.of("diagnosis.step." + action), Phrase.verbatim(""), command, task);
+    }
+
+    Step on(MemberReading member, String action, String command) {
+        return step(member.name(), action, command, new Command(this, member, command));
+    }
+
+    String run(MemberReading member, String command, String input) {
+        return service.hosts().run(member.member(), command, input, COMMAND_TIMEOUT);
+    }
+
+    /// Restarts a daemon. One that serves is never killed, since it may be finishing operations.
+    Step restart(MemberReading member) {
+        var unit = member.state().flatMap(HostState::unit).orElseThrow();
+        boolean patient = member.version().isPresent() || unit.isSnap();
+        return on(
+                member,
+                "restart",
+                patient
+                        ? unit.restartCommand()
+                        : FORCED_RESTART.formatted(unit.name(), unit.restartCommand()));
+    }
+
+    /// Returns the step that ends the plan if its reason has gone since the diagnosis.
+    Step recheck() {
+        return step(subject(), "recheck", "", new Recheck(this));
+    }
+
+    /// Returns the step that waits until these members are as `expected`, and otherwise tells why
+    /// they are not.
+    Step readBack(List<MemberReading> members, Predicate<MemberDiagnosis> expected) {
+        return step(
+                subject(),
+                "readBack",
+                "",
+                new Return(this, members.stream().map(MemberReading::name).toList(), expected));
+    }
+
+    private String subject() {
+        return way.members().size() > 3
+                ? way.members().getFirst() + ", …"
+                : String.join(", ", way.members());
+    }
+
+    private ClusterDiagnosis again() {
+        try {
+            return service.diagnose(way.members()::contains, _ -> {});
+        } catch (InterruptedException cancelled) {
+            Thread.currentThread().interrupt();
+            throw new FailedException(Phrase.of("plan.result.interrupted"));
+        }
+    }
+
+    private record Command(HostRepairSteps steps, MemberReading member, String command)
+            implements StepPlan.Task {
+        @Override
+        public void run(ServerApi server) {
+            steps.run(member, command, "");
+        }
+    }
+
+    private record Recheck(HostRepairSteps steps) implements StepPlan.Task {
+        @Override
+        public void run(ServerApi server) {
+            var now = steps.again();
+            if (!steps.way.isOfferedBy(now)
+                    || !now.evidence()
+                            .certificate()
+                            .equals(steps.diagnosis.evidence().certificate())) {
+                throw new FailedException(
+                        Phrase.of("diagnosis.changed"), now.summary().sentences());
+            }
+        }
+    }
+
+    private record Return(
+            HostRepairSteps steps, List<String> members, Predicate<MemberDiagnosis> expected)
+            implements ContextTask {
+        @Override
+        public void run(StepContext context) {
+            var deadline = Deadline.in(RETURN_TIMEOUT);
+            var last = Outlook.PENDING;
+            ClusterDiagnosis now;
+            boolean settled;
+            do {
+                now = steps.again();
+                var outlook = outlook(now);
+                // A daemon that is about to fail answers for a moment, and one that restarts is
+                // briefly absent.
+                settled = outlook == Outlook.UP || (outlook == last && outlook != Outlook.PENDING);
+                last = outlook;
+            } while (!settled
+                    && !deadline.passed()
+                    && !context.isStopped()
+                    && Retry.pause(POLL_INTERVAL));
+            context.readBack().found(finding(now, last));
+        }
+
+        private enum Outlook {
+            UP,
+            WAITS_FOR_OTHERS,
+            STOPPED,
+            PENDING
+        }
+
+        private Outlook outlook(ClusterDiagnosis now) {
+            var found = members.stream().flatMap(name -> now.member(name).stream()).toList();
+            if (found.size() == members.size() && found.stream().allMatch(expected)) {
+                return found.stream().allMatch(member -> member.reading().isUp())
+                        ? Outlook.UP
+                        : Outlook.WAITS_FOR_OTHERS;
+            }
+            return found.stream()
+                            .anyMatch(member ->
+                                    member.reading()
+                                            .state()
+                                            .filter(HostState::isStopped)
+                                            .isPresent())
+                    ? Outlook.STOPPED
+                    : Outlook.PENDING;
+        }
+
+        private ResultFinding finding(ClusterDiagnosis now, Outlook outlook) {
+            var summary = now.summary().sentences();
+            return switch (outlook) {
+                case UP -> ResultFinding.holds(summary);
+                case WAITS_FOR_OTHERS -> ResultFinding.noted(summary);
+                case STOPPED ->
+                        ResultFinding.differs(Phrase.of("diagnosis.result.stopped"), summary);
+                case PENDING ->
+                        ResultFinding.notConfirmed(Phrase.of("diagnosis.result.pending"), summary);
+            };
+        }
+    }
+}

@@ -1,0 +1,188 @@
+package dev.pileus.model.internal.diagnosis.repair;
+
+import dev.pileus.api.Product;
+import dev.pileus.base.internal.ShellWords;
+import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.internal.HostChange;
+import dev.pileus.model.internal.diagnosis.ClusterDiagnosis;
+import dev.pileus.model.internal.diagnosis.MemberDiagnosis;
+import dev.pileus.model.internal.diagnosis.causes.OutageCauses;
+import dev.pileus.model.internal.diagnosis.evidence.HostState;
+import dev.pileus.model.internal.diagnosis.evidence.MemberReading;
+import dev.pileus.model.internal.diagnosis.evidence.PortReading;
+import dev.pileus.model.internal.effect.Affected;
+import dev.pileus.model.internal.effect.Affecting;
+import dev.pileus.model.internal.effect.Effect;
+import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Ends an update's wait for dead members, by giving their rows the version of the others. They
+/// stay members, with their instances, and refuse to start until they have that version too.
+record UpdateContinuationPlan(HostRepairSteps shared) implements StepPlan, HostChange, Affecting {
+    private static final Predicate<MemberDiagnosis> SERVES = member -> member.reading().isUp();
+
+    /// Offers the way only if no member that is waited for shows a sign of life, to this computer
+    /// or to a waiting host.
+    static Optional<WayOut> offer(ClusterDiagnosis diagnosis) {
+        var host = waiting(diagnosis).findFirst().orElse(null);
+        var dead =
+                diagnosis.members().stream()
+                        .filter(member -> member.has(OutageCauses.HOST_UNREACHABLE))
+                        .toList();
+        if (host == null || dead.isEmpty() || !diagnosis.missingVoters().isEmpty()) {
+            return Optional.empty();
+        }
+        boolean othersWait =
+                diagnosis.members().stream()
+                        .allMatch(member ->
+                                dead.contains(member)
+                                        || member.has(OutageCauses.AWAITS_UPDATE)
+                                        || member.reading().port().state()
+                                                == PortReading.State.STARTING);
+        return othersWait
+                        && dead.stream().allMatch(member -> host.dial(member.reading()).isPresent())
+                ? Optional.of(
+                        new WayOut(
+                                WayOut.Kind.UPDATE,
+                                dead.stream().map(MemberDiagnosis::name).toList(),
+                                false))
+                : Optional.empty();
+    }
+
+    /// Returns the waiting voters whose hosts were read. Each has a copy of the database to back
+    /// up.
+    private static Stream<MemberReading> waiting(ClusterDiagnosis diagnosis) {
+        return diagnosis.members().stream()
+                .filter(member -> member.has(OutageCauses.AWAITS_UPDATE))
+                .map(MemberDiagnosis::reading)
+                .filter(member -> member.state().isPresent() && member.member().isVoter());
+    }
+
+    private MemberReading host() {
+        return waiting(shared.diagnosis()).findFirst().orElseThrow();
+    }
+
+    /// Our engine runs statements while it waits; Incus and LXD only read them from a file when
+    /// they start.
+    private boolean needsRestart() {
+        return HostRepairSteps.commands(host()).product() != Product.PILEUS;
+    }
+
+    @Override
+    public String key() {
+        return "diagnosis.update.";
+    }
+
+    @Override
+    public List<Object> arguments() {
+        return List.of(
+                shared.way().names(),
+                host().name(),
+                HostRepairSteps.commands(host()).stateDirectory() + "/" + shared.archive());
+    }
+
+    @Override
+    public boolean isDestructive() {
+        return true;
+    }
+
+    @Override
+    public Optional<Phrase> acknowledgement() {
+        return Optional.of(text("acknowledgement"));
+    }
+
+    @Override
+    public Remark result() {
+        return new Remark(Tone.CAUTION, text("done"), text("afterwards"));
+    }
+
+    @Override
+    public List<Remark> obstacles() {
+        return HostRepairSteps.obstacle(host())
+                .or(() -> HostRepairSteps.lackOfRoom(host()))
+                .or(() ->
+                        host().state()
+                                .filter(HostState::hasPatch)
+                                .map(_ -> new Remark(Tone.DANGER, text("patch"))))
+                .stream()
+                .toList();
+    }
+
+    @Override
+    public List<Effect> effects(ClusterImage image) {
+        var effects = new ArrayList<Effect>();
+        effects.add(
+                Effect.of(Effect.Kind.DATA_CHANGED, Affected.DATABASE, "diagnosis.effect.migrated")
+                        .because(text("irreversible")));
+        shared.way()
+                .members()
+                .forEach(name ->
+                        effects.add(
+                                Effect.of(
+                                                Effect.Kind.NOTE,
+                                                Affected.Type.MEMBER.named(name),
+                                                "diagnosis.effect.behind")
+                                        .because(text("kept"))));
+        if (needsRestart()) {
+            effects.add(HostRepairSteps.restarts(host()));
+        }
+        return effects;
+    }
+
+    @Override
+    public List<Step> steps() {
+        if (!obstacles().isEmpty()) {
+            return List.of(shared.recheck());
+        }
+        var commands = HostRepairSteps.commands(host());
+        var directory = ShellWords.quotedIfNeeded(commands.stateDirectory());
+        var statement = ShellWords.quoted(statement());
+        var steps =
+                new ArrayList<>(
+                        List.of(
+                                shared.recheck(),
+                                shared.on(
+                                        host(),
+                                        "backUp",
+                                        commands.backUpRunning(shared.archive()))));
+        if (needsRestart()) {
+            steps.add(
+                    shared.on(
+                            host(),
+                            "exempt",
+                            "(set -C; printf '%%s;\\n' %s > %s/database/patch.global.sql)"
+                                    .formatted(statement, directory)));
+            steps.add(shared.restart(host()));
+        } else {
+            steps.add(
+                    shared.on(
+                            host(),
+                            "exempt",
+                            "%s sql global %s --state-dir %s"
+                                    .formatted(commands.admin(), statement, directory)));
+        }
+        steps.add(shared.readBack(waiting(shared.diagnosis()).toList(), SERVES));
+        return steps;
+    }
+
+    /// Names the rows by address, which is what was found silent.
+    private String statement() {
+        var addresses =
+                shared.members().stream()
+                        .flatMap(member -> member.address().stream())
+                        .map(address -> "'" + address.toString().replace("'", "''") + "'")
+                        .collect(Collectors.joining(", "));
+        return "UPDATE nodes SET schema = (SELECT max(schema) FROM nodes), api_extensions = (SELECT max(api_extensions) FROM nodes) WHERE address IN ("
+                + addresses
+                + ")";
+    }
+}
