@@ -1,5 +1,6 @@
 package dev.pileus.command;
 
+import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.ClusterMarks;
 import dev.pileus.model.connections.CommandLineLogin;
 import dev.pileus.model.connections.ConnectionBook;
@@ -112,15 +113,27 @@ public final class ConnectOptions {
         return cluster;
     }
 
+    /// Opens the cluster read-only without waiting for a server, unless a token has to be redeemed.
+    /// The caller closes it.
+    ConnectedCluster openUnanswered(Invocation invocation) {
+        if (token != null) {
+            return openToRead(invocation);
+        }
+        var book = book(invocation);
+        var connector = connector(invocation, book);
+        var saved = found(invocation, via.resolving(connector), required()).connection();
+        unlockKeys(new CommandLineLogin(connector, book), List.of(saved));
+        var connection = opened(invocation, via.applyTo(connector, saved).openUnanswered(saved));
+        connection.mark(new ConnectionMark(saved.mark().purpose(), true));
+        return new ConnectedCluster(connection, "", connector, book);
+    }
+
     boolean concernsOneCluster() {
         return target != null || token != null || via.isGiven();
     }
 
     /// Unlocks the client keys that `--passphrase-file` fits, if it is given.
     void unlock(CommandLineLogin login, List<FleetEntry> entries) {
-        if (passphraseFile == null) {
-            return;
-        }
         var connections =
                 entries.stream()
                         .flatMap(entry ->
@@ -128,6 +141,13 @@ public final class ConnectOptions {
                                         ? Stream.of(usable.connection())
                                         : Stream.empty())
                         .toList();
+        unlockKeys(login, connections);
+    }
+
+    private void unlockKeys(CommandLineLogin login, List<SavedConnection> connections) {
+        if (passphraseFile == null) {
+            return;
+        }
         try {
             login.unlockAll(connections, passphraseFile);
         } catch (CommandLineLogin.LoginException failed) {
@@ -155,13 +175,18 @@ public final class ConnectOptions {
         } catch (CommandLineLogin.LoginException failed) {
             throw new CommandFailure(failed.words());
         }
-        if (!(opening instanceof Opening.Opened(var connection))) {
-            throw new CommandFailure(
-                    Phrase.verbatim(new OpeningTexts(invocation.messages()).of(opening)));
-        }
+        var connection = opened(invocation, opening);
         var remote =
                 found.origin() == Resolution.Origin.STOCK_REMOTE ? found.connection().name() : "";
         return new ConnectedCluster(connection, remote, connector, book);
+    }
+
+    private static ClusterConnection opened(Invocation invocation, Opening opening) {
+        if (opening instanceof Opening.Opened(var connection)) {
+            return connection;
+        }
+        throw new CommandFailure(
+                Phrase.verbatim(new OpeningTexts(invocation.messages()).of(opening)));
     }
 
     static Resolution.Found found(Invocation invocation, Connector connector, Target wanted) {

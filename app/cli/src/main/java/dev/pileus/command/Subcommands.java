@@ -14,6 +14,7 @@ final class Subcommands {
     private static final List<Entry> ALL =
             List.of(
                     new Entry("check", CheckCommand::new),
+                    new Entry("diagnose", DiagnoseCommand::new),
                     new Entry("plan", PlanCommand::new),
                     new Entry("apply", ApplyCommand::new),
                     new Entry("maintain", MaintainCommand::new),

@@ -1,0 +1,123 @@
+package dev.pileus.command;
+
+import dev.pileus.model.internal.diagnosis.ClusterDiagnosis;
+import dev.pileus.model.internal.diagnosis.DiagnosisService;
+import dev.pileus.model.internal.diagnosis.MemberDiagnosis;
+import dev.pileus.model.internal.diagnosis.causes.EvidenceTexts;
+import dev.pileus.model.internal.text.SubstitutingWriter;
+import dev.pileus.model.rolling.internal.HostSettings;
+import dev.pileus.model.text.Phrase;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `pileus diagnose`: tells why members are down. It has the exit statuses of `pileus check`.
+@Command(
+        name = "diagnose",
+        description = {
+            "Tells why members are down, also if the cluster does not answer. It changes nothing.",
+            "It reads the hosts with the saved host access, or with --ssh.",
+            "Exits with 0 if all answer, 1 for warnings, 2 if a member is down, and 3 if nothing could be asked."
+        },
+        exitCodeOnInvalidInput = CheckResult.UNKNOWN,
+        exitCodeOnExecutionException = CheckResult.UNKNOWN)
+final class DiagnoseCommand extends ConsoleCommand {
+    private static final int WARNING = 1;
+    private static final int ERROR = 2;
+
+    enum Format {
+        TEXT,
+        JSON
+    }
+
+    @Mixin private final ConnectOptions connect = new ConnectOptions();
+    @Mixin private final AccessOptions access = new AccessOptions();
+
+    @Parameters(paramLabel = "MEMBER", arity = "0..1", description = "tell only about this member")
+    String member = "";
+
+    @Option(
+            names = "--format",
+            paramLabel = "text|json",
+            description = "the format of the output (text)")
+    Format format = Format.TEXT;
+
+    @Override
+    protected int run(Invocation invocation) throws InterruptedException {
+        var diagnosis = diagnose(invocation);
+        var shown = member.isEmpty() ? diagnosis.members() : List.of(require(member, diagnosis));
+        int status = status(diagnosis, shown);
+        switch (format) {
+            case TEXT ->
+                    new DiagnosisText(invocation)
+                            .print(diagnosis, shown, connect.target().orElseThrow().toString());
+            case JSON ->
+                    SubstitutingWriter.json(invocation.out())
+                            .println(
+                                    new DiagnosisJson(invocation.messages())
+                                            .of(diagnosis, shown, status));
+        }
+        return status;
+    }
+
+    private ClusterDiagnosis diagnose(Invocation invocation) throws InterruptedException {
+        var progress = new ProgressLine(invocation);
+        try (var cluster = connect.openUnanswered(invocation)) {
+            var saved = cluster.hosts(invocation).settings();
+            var settings =
+                    new HostSettings(
+                            access.access(saved.access()),
+                            access.directory(saved.stateDirectory()),
+                            saved.elsewhere(),
+                            saved.gate());
+            var diagnosis =
+                    DiagnosisService.of(cluster.sources(invocation), settings)
+                            .diagnose(
+                                    member::equals,
+                                    partial -> {
+                                        if (format == Format.TEXT
+                                                && invocation.environment().outIsTerminal()) {
+                                            progress.show(DiagnosisText.progress(partial), -1);
+                                        }
+                                    });
+            access.members().forEach(name -> require(name, diagnosis));
+            return diagnosis;
+        } finally {
+            progress.clear();
+        }
+    }
+
+    private static MemberDiagnosis require(String name, ClusterDiagnosis diagnosis) {
+        return diagnosis
+                .member(name)
+                .orElseThrow(() ->
+                        new CommandFailure(
+                                Phrase.of(
+                                        "diagnosis.cli.noMember",
+                                        name,
+                                        EvidenceTexts.names(
+                                                diagnosis.evidence().members().stream()))));
+    }
+
+    private static int status(ClusterDiagnosis diagnosis, List<MemberDiagnosis> shown) {
+        if (diagnosis.isOutOfReach()) {
+            return CheckResult.UNKNOWN;
+        }
+        if (shown.stream().anyMatch(member -> member.isFaulty() || !member.reading().isUp())) {
+            return ERROR;
+        }
+        return shown.stream().allMatch(MemberDiagnosis::isFine) ? 0 : WARNING;
+    }
+
+    @Override
+    protected int failed(Invocation invocation, CommandFailure failure) {
+        invocation.warn(failure.words());
+        if (format == Format.JSON) {
+            SubstitutingWriter.json(invocation.out())
+                    .println(new DiagnosisJson(invocation.messages()).ofFailure(failure.words()));
+        }
+        return CheckResult.UNKNOWN;
+    }
+}
