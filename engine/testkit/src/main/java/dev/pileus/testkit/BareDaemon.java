@@ -4,12 +4,27 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /// The daemons that a [BareHost] can run, each as a systemd unit with the name and paths that its
 /// installation package uses.
-enum BareDaemon {
+public enum BareDaemon {
     ENGINE("pileus-engine.service", "pileus/engine"),
-    INCUS("incus.service", "incus");
+    INCUS("incus.service", "incus"),
+    LXD("lxd.service", "lxd");
+
+    private static final String LXD_UNIT =
+            """
+            [Service]
+            Environment=HOME=/root LXD_LXC_TEMPLATE_CONFIG=/run/lxd-templates
+            RuntimeDirectory=lxd-templates
+            ExecStart=/usr/bin/lxd --group root
+            KillMode=process
+            Delegate=yes
+            Restart=on-failure
+            [Install]
+            WantedBy=multi-user.target
+            """;
 
     /// The systemd unit of Incus 7. [Peer#daemonEnvironment] explains its environment variables.
     private static final String INCUS_UNIT =
@@ -48,6 +63,61 @@ enum BareDaemon {
         this.stateDir = stateDir;
     }
 
+    public String unit() {
+        return unit;
+    }
+
+    /// Returns the state directory on a host.
+    public String directory() {
+        return "/var/lib/" + stateDir;
+    }
+
+    /// Returns the words that call the stock client on a host.
+    Stream<String> client() {
+        return this == LXD
+                ? Stream.of("/usr/bin/lxc")
+                : Stream.of("INCUS_DIR=" + directory(), Peer.INCUS.client());
+    }
+
+    /// Makes the unit wait for the daemon as those of Debian's packages do, also after the daemon
+    /// has failed.
+    void awaitReadiness(BareHost host) {
+        if (this != ENGINE) {
+            override(
+                    host,
+                    "ready",
+                    "ExecStartPost=%s waitready --timeout=600\nTimeoutStartSec=600\nTimeoutStopSec=30"
+                            .formatted(this == LXD ? "/usr/bin/lxd" : "/opt/incus7/bin/incusd"));
+        }
+    }
+
+    /// Makes the unit run Incus 6, or our last release with an older schema, until [#update].
+    void useOlderVersion(BareHost host) {
+        var command =
+                switch (this) {
+                    case INCUS -> "/usr/libexec/incus/incusd --group root";
+                    case ENGINE ->
+                            "env HOME=/root LANG=C.UTF-8 JAVA_HOME=%s PILEUS_BUILD=%s %s engine daemon --state-dir %s"
+                                    .formatted(
+                                            System.getProperty("java.home"),
+                                            PreviousRelease.BUILD,
+                                            PreviousRelease.OLDER_SCHEMA.launcher(),
+                                            directory());
+                    case LXD -> throw new IllegalArgumentException("There is only one LXD");
+                };
+        override(host, "older", "Type=simple\nExecStart=\nExecStart=" + command);
+    }
+
+    /// Installs the current version on a host, without restarting the daemon.
+    public void update(BareHost host) {
+        host.run("rm", UNITS + unit + ".d/older.conf");
+        host.run("systemctl", "daemon-reload");
+    }
+
+    private void override(BareHost host, String name, String settings) {
+        host.write(UNITS + unit + ".d/" + name + ".conf", "[Service]\n" + settings + "\n");
+    }
+
     /// Returns the state directory, relative to `/var/lib`.
     String stateDir() {
         return stateDir;
@@ -61,7 +131,8 @@ enum BareDaemon {
             host.write(STOP_SCRIPT, packaged("stop-containers"));
             host.run("chmod", "+x", STOP_SCRIPT);
         } else {
-            host.write(UNITS + unit, INCUS_UNIT);
+            host.run("rm", "-f", UNITS + unit);
+            host.write(UNITS + unit, this == LXD ? LXD_UNIT : INCUS_UNIT);
         }
         host.run("systemctl", "enable", "--now", "--no-block", unit);
     }

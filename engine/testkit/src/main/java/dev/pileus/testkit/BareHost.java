@@ -151,10 +151,11 @@ public final class BareHost {
         return home.resolve(daemon().stateDir()).resolve("unix.socket");
     }
 
-    /// Returns a command that runs the Incus 7 client on this host against the host's daemon.
+    /// Returns a command that runs the Incus 7 client, or `lxc` for LXD, against the host's daemon.
     public Command incus(String... arguments) {
-        var client = Stream.of("INCUS_DIR=/var/lib/" + daemon().stateDir(), Peer.INCUS.client());
-        return command(Stream.concat(client, Stream.of(arguments)).toArray(String[]::new));
+
+        return command(
+                Stream.concat(daemon().client(), Stream.of(arguments)).toArray(String[]::new));
     }
 
     /// Imports the [GuestImage] with the alias `busybox`.

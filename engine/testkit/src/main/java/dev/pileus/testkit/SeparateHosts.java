@@ -9,41 +9,67 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// A cluster of `srv-a` to `srv-c`, each on a [BareHost] with its own sshd, and with the pool and
-/// the image of a [RealCluster]. The hosts have no systemd: their `systemctl` and `reboot` are a
-/// script of the kit, so the console's default commands act on one simulated host only.
+/// the image of a [RealCluster]. Except in [#withSystemd], they have no systemd: their `systemctl`
+/// and `reboot` are a script of the kit, so the console's default commands act on one simulated
+/// host only.
 ///
 /// Mark the test with [RealHosts] and [InIsolatedNetwork].
 public final class SeparateHosts implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SeparateHosts.class);
     private static final int SSH_PORT = 22;
 
-    private final BareHosts hosts = new BareHosts(BareHost.Init.SCRIPT);
+    private static final String SSH_UNIT =
+            """
+            [Service]
+            RuntimeDirectory=sshd
+            ExecStart=/usr/sbin/sshd -D -f /etc/testkit/sshd_config
+            [Install]
+            WantedBy=multi-user.target
+            """;
+
+    private final BareHosts hosts;
     private final ScheduledExecutorService firmware = Executors.newSingleThreadScheduledExecutor();
 
-    private SeparateHosts() {}
+    private SeparateHosts(BareHost.Init init) {
+        hosts = new BareHosts(init);
+    }
 
     /// Forms a cluster of Incus 7.
     public static SeparateHosts ofIncus() throws IOException {
-        return start(BareDaemon.INCUS);
+        return start(BareDaemon.INCUS, BareHost.Init.SCRIPT, _ -> {});
     }
 
     /// Forms a cluster of our engine.
     public static SeparateHosts ofEngine() throws IOException {
-        return start(BareDaemon.ENGINE);
+        return start(BareDaemon.ENGINE, BareHost.Init.SCRIPT, _ -> {});
     }
 
-    private static SeparateHosts start(BareDaemon daemon) throws IOException {
+    /// Forms a cluster on hosts with a real systemd and journal. Their `reboot` leaves them off.
+    public static SeparateHosts withSystemd(BareDaemon daemon) throws IOException {
+        return start(daemon, BareHost.Init.SYSTEMD, daemon::awaitReadiness);
+    }
+
+    /// Forms such a cluster of an older version; see [BareDaemon#update].
+    public static SeparateHosts beforeUpdate(BareDaemon daemon) throws IOException {
+        return start(daemon, BareHost.Init.SYSTEMD, daemon::useOlderVersion);
+    }
+
+    private static SeparateHosts start(
+            BareDaemon daemon, BareHost.Init init, Consumer<BareHost> prepare) throws IOException {
         if (!IsolatedJvm.isCurrent()) {
             throw new IllegalStateException("Mark the test with @InIsolatedNetwork");
         }
-        var started = new SeparateHosts();
+        var started = new SeparateHosts(init);
         try {
-            started.boot(daemon);
-            started.form();
+            started.boot(init);
+            started.servers().forEach(prepare);
+            started.hosts.startDaemons(daemon);
+            started.form(daemon);
             return started;
         } catch (IOException | RuntimeException e) {
             try (started) {
@@ -52,7 +78,7 @@ public final class SeparateHosts implements AutoCloseable {
         }
     }
 
-    private void boot(BareDaemon daemon) throws IOException {
+    private void boot(BareHost.Init init) throws IOException {
         var ssh = Files.createDirectory(hosts.root().resolve("ssh"));
         LoopbackSsh.writeLogin(ssh, SSH_PORT);
         Files.writeString(ssh.resolve("sshd_config"), LoopbackSsh.keyOnly(Path.of("/etc/testkit")));
@@ -62,11 +88,29 @@ public final class SeparateHosts implements AutoCloseable {
             var mac = host.run("cat", "/sys/class/net/eth0/address");
             Command.of("ip", "neighbour", "replace", host.address(), "lladdr", mac, "dev", "eth0")
                     .output();
+            if (init == BareHost.Init.SYSTEMD) {
+                startSshd(host, ssh);
+            }
         }
-        hosts.startDaemons(daemon);
         var _ =
                 firmware.scheduleWithFixedDelay(
                         this::completeReboots, 0, 100, TimeUnit.MILLISECONDS);
+    }
+
+    private static void startSshd(BareHost host, Path files) throws IOException {
+        for (var name : List.of("sshd_config", "host", "authorized")) {
+            host.write("/etc/testkit/" + name, Files.readString(files.resolve(name)));
+        }
+        host.write("/etc/systemd/system/testkit-ssh.service", SSH_UNIT);
+        host.run(
+                "sh",
+                "-ec",
+                """
+                chmod 600 /etc/testkit/host
+                rm -f /root/.bashrc
+                ln -sf /opt/incus7/bin/incusd /usr/local/bin/
+                systemctl enable --now testkit-ssh
+                """);
     }
 
     private void completeReboots() {
@@ -77,21 +121,23 @@ public final class SeparateHosts implements AutoCloseable {
         }
     }
 
-    private void form() {
+    private void form(BareDaemon daemon) {
         var first = servers().getFirst();
-        first.incus("admin", "init", "--preseed")
-                .reading(TestPreseed.bootstrap(member(first)))
-                .output();
+        preseed(first, daemon).reading(TestPreseed.bootstrap(member(first))).output();
         first.incus("profile", "unset", "default", "security.privileged").output();
         var threshold = ClusterOptions.SHORTEST_OFFLINE_THRESHOLD.toSeconds();
         first.incus("config", "set", "cluster.offline_threshold=" + threshold).output();
         for (var host : servers().subList(1, servers().size())) {
             var token = RealCluster.lastLine(first.incus("cluster", "add", host.name()).output());
-            host.incus("admin", "init", "--preseed")
-                    .reading(TestPreseed.join(member(host), token))
-                    .output();
+            preseed(host, daemon).reading(TestPreseed.join(member(host), token)).output();
         }
         first.importBusybox();
+    }
+
+    private static Command preseed(BareHost host, BareDaemon daemon) {
+        return daemon == BareDaemon.LXD
+                ? host.command("lxd", "init", "--preseed")
+                : host.incus("admin", "init", "--preseed");
     }
 
     private static PeerMember member(BareHost host) {

@@ -28,7 +28,7 @@ mount_root() {
     rm -rf "$home/work"
     mkdir -p "$home"/{upper,work,root}
     mount -t overlay overlay -o "lowerdir=/,upperdir=$home/upper,workdir=$home/work,index=off,volatile" "$new"
-    for state in pileus ceph incus; do
+    for state in pileus ceph incus lxd; do
         mkdir -p "$home/$state" "$new/var/lib/$state"
         mount --bind "$home/$state" "$new/var/lib/$state"
     done
