@@ -1,0 +1,279 @@
+package dev.pileus.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.model.connections.ConnectionBook;
+import dev.pileus.model.internal.diagnosis.repair.WayOut;
+import dev.pileus.testkit.BareDaemon;
+import dev.pileus.testkit.BareHost;
+import dev.pileus.testkit.InIsolatedNetwork;
+import dev.pileus.testkit.RealHosts;
+import dev.pileus.testkit.RealIncus6;
+import dev.pileus.testkit.RealLxd;
+import dev.pileus.testkit.RealPileus;
+import dev.pileus.testkit.RealPreviousRelease;
+import dev.pileus.testkit.SeparateHosts;
+import dev.pileus.trust.ClientIdentity;
+import dev.pileus.trust.Fingerprint;
+import dev.pileus.trust.IdentityPem;
+import dev.pileus.trust.ServerCertificates;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Plants each cause of an outage on separate hosts, and follows what a new console says.
+/// `PILEUS_DRILL` is a regular expression that selects the faults.
+@RealHosts
+@Timeout(value = 45, unit = TimeUnit.MINUTES)
+class OutageDrillIT {
+    @TempDir private Path home;
+    private SeparateHosts hosts;
+    private BareDaemon daemon;
+    private OutageDrill drill;
+    private BareHost a;
+    private BareHost b;
+    private BareHost c;
+
+    @Test
+    @InIsolatedNetwork
+    void onIncus() throws Throwable {
+        plantEach(BareDaemon.INCUS);
+    }
+
+    @Test
+    @InIsolatedNetwork
+    @RealPileus
+    void onPileus() throws Throwable {
+        plantEach(BareDaemon.ENGINE);
+    }
+
+    @Test
+    @InIsolatedNetwork
+    @RealLxd
+    void onLxd() throws Throwable {
+        plantEach(BareDaemon.LXD);
+    }
+
+    @Test
+    @InIsolatedNetwork
+    @RealIncus6
+    void updateOfIncus() throws Exception {
+        update(BareDaemon.INCUS);
+    }
+
+    @Test
+    @InIsolatedNetwork
+    @RealPreviousRelease
+    void updateOfPileus() throws Exception {
+        update(BareDaemon.ENGINE);
+    }
+
+    private void plantEach(BareDaemon chosen) throws Throwable {
+        var faults = new LinkedHashMap<String, Executable>();
+        faults.put("damaged", this::damagedDatabase);
+        faults.put("quorum", this::stoppedDaemonAndDeadHost);
+        faults.put("cut", this::cutOff);
+        faults.put("differs", this::otherCertificateAndTakenPort);
+        faults.put("untrusted", this::untrusted);
+        faults.put("expired", this::expiredCertificate);
+        faults.put("gone", this::lostAddress);
+        faults.put("full", this::fullDisk);
+        try (var started = SeparateHosts.withSystemd(chosen)) {
+            begin(started, chosen);
+            for (var fault : faults.entrySet()) {
+                if (fault.getKey().matches(System.getenv().getOrDefault("PILEUS_DRILL", ".*"))) {
+                    fault.getValue().execute();
+                }
+            }
+        }
+    }
+
+    private void begin(SeparateHosts started, BareDaemon chosen) {
+        hosts = started;
+        daemon = chosen;
+        a = hosts.host("srv-a");
+        b = hosts.host("srv-b");
+        c = hosts.host("srv-c");
+        drill = new OutageDrill(hosts, daemon, home);
+    }
+
+    private void damagedDatabase() throws Exception {
+        whileStopped(
+                c,
+                "find database/global -type f -name '0*-0*' -o -name 'log_*' | xargs -I{} dd if=/dev/urandom of={} bs=64 seek=1 count=4 conv=notrunc");
+        var next = drill.expect("srv-c DATABASE_DAMAGED").findValue("next").asString();
+
+        assertThat(next).contains("rename", "copy that folder from");
+        var copy = shell(next.contains("from srv-a") ? a : b, "tar -cz database/global | base64");
+        c.command(
+                        "sh",
+                        "-ec",
+                        "cd $0; mv database/global database/global.damaged; base64 -d | tar -xz",
+                        daemon.directory())
+                .reading(copy)
+                .output();
+        restart(c);
+        drill.expectHealthy();
+    }
+
+    /// The log of srv-c still has the error of the damaged database.
+    private void stoppedDaemonAndDeadHost() throws Exception {
+        b.powerOff();
+        shell(
+                c,
+                "systemctl stop --no-block %1$s; systemctl kill --kill-who=main --signal=KILL %1$s || true"
+                        .formatted(daemon.unit()));
+        var answer = drill.expect("srv-b HOST_UNREACHABLE", "srv-c DAEMON_STOPPED");
+        assertThat(answer.path("summary").asString())
+                .contains("needs 2 of 3 voters", "Start with srv-c");
+
+        drill.take(WayOut.Kind.START);
+        assertThat(shell(c, "tar -tzf $(ls database-before-repair-* | tail -n 1)"))
+                .contains("database/local.db");
+        b.powerOn();
+        drill.finish();
+    }
+
+    private void cutOff() throws Exception {
+        shell(
+                c,
+                "nft 'table ip cut { chain in { type filter hook input priority 0; ip saddr { %s, %s } drop; }; }'"
+                        .formatted(a.address(), b.address()));
+        drill.expect("srv-c CUT_OFF");
+
+        shell(c, "nft delete table ip cut");
+        drill.finish();
+    }
+
+    private void otherCertificateAndTakenPort() throws Exception {
+        writeCertificate(List.of(c), Instant.now());
+        whileStopped(c, "systemd-run --unit=squatter --service-type=forking busybox httpd -p 8443");
+        drill.expect("srv-c ADDRESS_TAKEN", "srv-c CERTIFICATE_DIFFERS");
+
+        shell(c, "systemctl stop squatter");
+        drill.expect("srv-c CERTIFICATE_DIFFERS");
+        drill.take(WayOut.Kind.CERTIFICATE);
+        drill.finish();
+        assertThat(shell(c, "stat -c %a cluster.key certificate-before-repair-*"))
+                .isEqualTo("600\n700");
+    }
+
+    private void untrusted() throws Exception {
+        var other = IdentityPem.of(certificate(Instant.now()));
+        c.write(daemon.directory() + "/server.crt", other.certificate());
+        c.write(daemon.directory() + "/server.key", other.key());
+        whileStopped(c, "true");
+        var command = drill.expect("srv-c NOT_TRUSTED").findValue("command").asString();
+
+        drill.poll(answer -> answer.at("/members/0/up").asBoolean(false));
+        shell(a, "export INCUS_DIR=$PWD; " + command);
+        drill.finish();
+    }
+
+    private void expiredCertificate() throws Exception {
+        var expired =
+                writeCertificate(hosts.servers(), Instant.now().minus(Duration.ofDays(11 * 365)));
+        var book = ConnectionBook.in(home);
+        var saved = book.connections().getFirst();
+        // The console has known this certificate all along, and keeps the host access under its
+        // fingerprint.
+        Files.copy(
+                home.resolve("hosts/" + saved.pin().orElseThrow().hex() + ".json"),
+                home.resolve("hosts/" + expired.hex() + ".json"));
+        book.save(saved.pinned(expired));
+        hosts.servers()
+                .forEach(host ->
+                        shell(
+                                host,
+                                "systemctl kill --kill-who=main --signal=KILL " + daemon.unit()));
+        drill.expect(
+                "srv-a CERTIFICATE_EXPIRED",
+                "srv-b CERTIFICATE_EXPIRED",
+                "srv-c CERTIFICATE_EXPIRED");
+
+        drill.poll(answer -> !answer.path("ways_out").isEmpty());
+        drill.take(WayOut.Kind.CERTIFICATE);
+        drill.finish();
+    }
+
+    private void lostAddress() throws Exception {
+        shell(c, "ip address add 10.232.0.113/23 dev eth0");
+        drill.saveAccess("--ssh-for=srv-c=" + hosts.destination("10.232.0.113"));
+        whileStopped(c, "ip address del %s/24 dev eth0".formatted(c.address()));
+        drill.expect("srv-c ADDRESS_GONE");
+
+        shell(c, "ip address add %s/24 dev eth0".formatted(c.address()));
+        drill.finish();
+        drill.saveAccess("--same-for-all");
+    }
+
+    private void fullDisk() throws Exception {
+        whileStopped(
+                c,
+                "mount -t tmpfs -o size=250m small /mnt; cp -a database /mnt; mount --bind /mnt/database database; cat /dev/zero > /mnt/filler || true");
+        drill.expect("srv-c DISK_FULL");
+
+        shell(c, "rm /mnt/filler");
+        drill.finish();
+    }
+
+    private void update(BareDaemon chosen) throws Exception {
+        try (var started = SeparateHosts.beforeUpdate(chosen)) {
+            begin(started, chosen);
+            c.powerOff();
+            for (var host : List.of(a, b)) {
+                daemon.update(host);
+                shell(host, "systemctl kill --kill-who=main --signal=KILL " + daemon.unit());
+            }
+            drill.expect("srv-a AWAITS_UPDATE", "srv-b AWAITS_UPDATE", "srv-c HOST_UNREACHABLE");
+
+            drill.take(WayOut.Kind.UPDATE);
+            assertThat(a.incus("list", "-fcsv", "-cn").output()).contains("on-srv-c");
+            c.powerOn();
+            drill.expect("srv-c VERSION_BEHIND");
+
+            daemon.update(c);
+            restart(c);
+            drill.finish();
+        }
+    }
+
+    private Fingerprint writeCertificate(List<BareHost> members, Instant issued) {
+        var identity = certificate(issued);
+        for (var host : members) {
+            shell(host, "rm cluster.crt cluster.key");
+            host.write(daemon.directory() + "/cluster.crt", IdentityPem.of(identity).certificate());
+            host.write(daemon.directory() + "/cluster.key", IdentityPem.of(identity).key());
+        }
+        return identity.fingerprint();
+    }
+
+    private static ClientIdentity certificate(Instant issued) {
+        return new ServerCertificates(() -> issued, new SecureRandom())
+                .create(List.of("planted"), Set.of());
+    }
+
+    private void whileStopped(BareHost host, String script) {
+        shell(host, "systemctl stop " + daemon.unit() + "\n" + script);
+        restart(host);
+    }
+
+    private void restart(BareHost host) {
+        shell(host, "systemctl reset-failed; systemctl restart --no-block " + daemon.unit());
+    }
+
+    /// Runs a script in a host's state directory.
+    private String shell(BareHost host, String script) {
+        return host.run("sh", "-ec", "cd " + daemon.directory() + "\n" + script);
+    }
+}
