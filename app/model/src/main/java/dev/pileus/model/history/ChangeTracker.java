@@ -1,5 +1,6 @@
 package dev.pileus.model.history;
 
+import dev.pileus.model.internal.text.SecretFilter;
 import dev.pileus.model.store.ClusterImage;
 import java.sql.Connection;
 import java.sql.SQLException;

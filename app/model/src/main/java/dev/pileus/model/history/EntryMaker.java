@@ -10,6 +10,7 @@ import dev.pileus.model.history.RecordedEntry.Author;
 import dev.pileus.model.history.RecordedEntry.Content;
 import dev.pileus.model.history.RecordedEntry.FailedOperation;
 import dev.pileus.model.internal.state.RunProgress;
+import dev.pileus.model.internal.text.SecretFilter;
 import dev.pileus.model.operations.OperationWork;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
@@ -91,7 +92,7 @@ final class EntryMaker {
         return entry.with(
                 Optional.ofNullable(lifecycle.context().get("old_name"))
                         .flatMap(JsonNode::stringValueOpt)
-                        .map(old -> SecretFilter.change("name", old, name))
+                        .map(old -> SubjectValues.change("name", old, name))
                         .stream()
                         .toList());
     }

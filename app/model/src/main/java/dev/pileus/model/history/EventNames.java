@@ -3,19 +3,17 @@ package dev.pileus.model.history;
 import dev.pileus.model.internal.resource.ResourceKind;
 import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.internal.state.RunProgress;
+import dev.pileus.model.internal.text.SecretFilter;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Turns the names in lifecycle events into texts for users.
 public final class EventNames {
-    private static final Pattern DIGEST =
-            Pattern.compile("(?<![0-9a-f])([0-9a-f]{12})[0-9a-f]{52}(?![0-9a-f])");
 
     /// The actions under which an outage is reported that the member's status does not show.
     static final String SILENT = "cluster-member-silent";
@@ -139,6 +137,6 @@ public final class EventNames {
 
     /// Shortens the fingerprints in a name to 12 digits, as the stock client does.
     public static String shortened(String name) {
-        return DIGEST.matcher(name).replaceAll("$1");
+        return SecretFilter.shortenDigests(name);
     }
 }

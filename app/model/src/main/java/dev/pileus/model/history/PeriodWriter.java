@@ -7,6 +7,7 @@ import dev.pileus.model.history.RecordedEntry.ValueChange;
 import dev.pileus.model.history.RecordedPeriod.Ending;
 import dev.pileus.model.internal.history.WorkEntries;
 import dev.pileus.model.internal.state.OwnWork;
+import dev.pileus.model.internal.text.SecretFilter;
 import dev.pileus.model.store.ClusterDelta;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.ClusterUpdate;

@@ -11,6 +11,7 @@ import dev.pileus.model.history.RecordedEntry.ValueChange;
 import dev.pileus.model.internal.resource.ResourceKind;
 import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.internal.resource.SharedConfig;
+import dev.pileus.model.internal.text.SecretFilter;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.Subject;
@@ -170,7 +171,7 @@ record SubjectValues<T>(
             var old = before.getOrDefault(key, "");
             var now = after.getOrDefault(key, "");
             if (!old.equals(now) && (sameMember || !MEMBER_KEY.matcher(key).matches())) {
-                changes.add(SecretFilter.change(key, old, now));
+                changes.add(change(key, old, now));
             }
         }
         return changes;
@@ -249,5 +250,16 @@ record SubjectValues<T>(
 
     private static String sorted(List<String> names) {
         return names.stream().sorted().collect(Collectors.joining(", "));
+    }
+
+    /// Describes the change of one key, without its values if they are secret. Accepts raw values
+    /// as well as already masked ones.
+    static ValueChange change(String key, String before, String after) {
+        if (SecretFilter.hides(key, before)
+                || SecretFilter.hides(key, after)
+                || SecretFilter.value(before).equals(SecretFilter.value(after))) {
+            return new ValueChange(key, "", "", true);
+        }
+        return new ValueChange(key, SecretFilter.value(before), SecretFilter.value(after), false);
     }
 }

@@ -2,6 +2,7 @@ package dev.pileus.model.history;
 
 import dev.pileus.model.connections.internal.WorkEvents.WorkEvent;
 import dev.pileus.model.internal.history.WorkEntries;
+import dev.pileus.model.internal.text.SecretFilter;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;

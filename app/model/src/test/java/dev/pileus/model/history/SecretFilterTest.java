@@ -2,6 +2,7 @@ package dev.pileus.model.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.internal.text.SecretFilter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -42,12 +43,12 @@ class SecretFilterTest {
 
     @Test
     void hidesSecretsOfDevicesAndKeepsExpiries() {
-        assertThat(SecretFilter.change("devices.share.raw.mount.options", "", "x").hidden())
+        assertThat(SubjectValues.change("devices.share.raw.mount.options", "", "x").hidden())
                 .isTrue();
-        assertThat(SecretFilter.change("systemd.credential.db", "", "x").hidden()).isTrue();
-        assertThat(SecretFilter.change("core.proxy_http", "http://a:1@p", "http://a:2@p").hidden())
+        assertThat(SubjectValues.change("systemd.credential.db", "", "x").hidden()).isTrue();
+        assertThat(SubjectValues.change("core.proxy_http", "http://a:1@p", "http://a:2@p").hidden())
                 .isTrue();
-        assertThat(SecretFilter.change("core.remote_token_expiry", "", "1d").after())
+        assertThat(SubjectValues.change("core.remote_token_expiry", "", "1d").after())
                 .isEqualTo("1d");
     }
 }

@@ -1,6 +1,5 @@
-package dev.pileus.model.history;
+package dev.pileus.model.internal.text;
 
-import dev.pileus.model.history.RecordedEntry.ValueChange;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -10,12 +9,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /// Masks secrets in the config values and error texts that the history stores. A value that might
-/// be a secret is omitted.
-final class SecretFilter {
+/// be a secret is omitted. [LogFilter] applies the same rules to logs.
+public final class SecretFilter {
     /// The placeholder stored in place of a secret value.
     private static final String HIDDEN = "\u0001";
 
-    private static final String CUT = "…";
+    static final String CUT = "…";
     private static final int LONGEST_VALUE = 300;
     private static final int LONGEST_TEXT = 2000;
 
@@ -24,7 +23,7 @@ final class SecretFilter {
     private static final String FREE =
             "(?:user|raw|environment|cloud-init|smbios11|credential(?:-binary)?)\\.";
 
-    private static final String WORDS =
+    static final String WORDS =
             "pass(?:w|phrase|\\b)|pwd|secret|token|credential|private|key|psk|bearer|cookie";
 
     private static final Pattern FREE_KEY =
@@ -36,7 +35,7 @@ final class SecretFilter {
 
     /// Matches the name of a secret in free text, such as a config key or a `--password` option,
     /// after which its value may follow in any form.
-    private static final Pattern MENTION =
+    static final Pattern MENTION =
             Pattern.compile(
                     "(?<![\\w/-])"
                             + FREE
@@ -57,6 +56,8 @@ final class SecretFilter {
     private static final Pattern QUERY = Pattern.compile("\\?[^\\s\"]*=[^\\s\"]*");
     private static final Pattern VARIABLE = Pattern.compile("\\b([A-Z][A-Z0-9_]+=)\\S+");
     private static final Pattern BLOB = Pattern.compile("[A-Za-z0-9+_=]{32,}");
+    private static final Pattern DIGEST =
+            Pattern.compile("(?<![0-9a-f])([0-9a-f]{12})[0-9a-f]{52}(?![0-9a-f])");
     private static final Pattern PLAIN = Pattern.compile("[\\w.%/,-]{0,31}");
 
     /// The fixed error messages of an exec, which are safe to store because they never quote the
@@ -77,30 +78,21 @@ final class SecretFilter {
     private SecretFilter() {}
 
     /// Returns a copy of the config values with their secrets masked, for storing in the history.
-    static Map<String, String> storable(Map<String, String> values) {
+    public static Map<String, String> storable(Map<String, String> values) {
         var safe = new TreeMap<String, String>();
         values.forEach((key, value) -> safe.put(key, hides(key, value) ? HIDDEN : value(value)));
         return safe;
     }
 
-    /// Describes the change of one key, without its values if they are secret. Accepts raw values
-    /// as well as already masked ones.
-    static ValueChange change(String key, String before, String after) {
-        if (hides(key, before) || hides(key, after) || value(before).equals(value(after))) {
-            return new ValueChange(key, "", "", true);
-        }
-        return new ValueChange(key, value(before), value(after), false);
-    }
-
     /// Returns an exec's error message if it is a known fixed text; otherwise an empty string,
     /// since it may quote the command.
-    static String execError(String error) {
+    public static String execError(String error) {
         return EXEC_ERRORS.contains(error) ? error : "";
     }
 
     /// Masks the secrets in a server's message, including any secret value of the given config maps
     /// that it quotes.
-    static String text(String text, List<Map<String, String>> settings) {
+    public static String text(String text, List<Map<String, String>> settings) {
         var secrets =
                 settings.stream()
                         .flatMap(values -> values.entrySet().stream())
@@ -119,7 +111,20 @@ final class SecretFilter {
 
     /// Removes credentials and paths from URLs, long tokens, and all that follows the name of a
     /// secret.
-    static String text(String text) {
+    public static String text(String text) {
+        var clean = withoutCredentials(text, URL_PATH);
+        var mention = MENTION.matcher(clean);
+        if (mention.find()) {
+            var head = QUOTED.matcher(clean.substring(0, mention.start())).replaceAll("\"…\"");
+            clean = head + mention.group().strip() + (mention.end() < clean.length() ? " …" : "");
+        }
+        return BLOB.matcher(shortenDigests(clean)).replaceAll(CUT);
+    }
+
+    /// Limits the length of a text, and removes logins, queries and the values of variables.
+    ///
+    /// @param paths matches the URLs that lose their path; its group is the part that stays
+    static String withoutCredentials(String text, Pattern paths) {
         var clean = text;
         if (clean.length() > LONGEST_TEXT) {
             // Truncates at a space, since half a secret would match no pattern.
@@ -128,22 +133,23 @@ final class SecretFilter {
         clean =
                 LOGIN.matcher(clean)
                         .replaceAll(found -> (found.group().startsWith("://") ? "://" : "") + "…@");
-        clean = URL_PATH.matcher(clean).replaceAll("$1/…");
+        clean = paths.matcher(clean).replaceAll("$1/…");
         clean = QUERY.matcher(clean).replaceAll("?…");
-        clean = VARIABLE.matcher(clean).replaceAll("$1…");
-        var mention = MENTION.matcher(clean);
-        if (mention.find()) {
-            var head = QUOTED.matcher(clean.substring(0, mention.start())).replaceAll("\"…\"");
-            clean = head + mention.group().strip() + (mention.end() < clean.length() ? " …" : "");
-        }
-        return BLOB.matcher(EventNames.shortened(clean)).replaceAll(CUT);
+        return VARIABLE.matcher(clean).replaceAll("$1…");
     }
 
-    private static String value(String value) {
+    /// Shortens the SHA-256 digests in a text to 12 digits.
+    public static String shortenDigests(String text) {
+        return DIGEST.matcher(text).replaceAll("$1");
+    }
+
+    /// Masks the secrets inside a config value.
+    public static String value(String value) {
         return PLAIN.matcher(value).matches() ? value : text(value);
     }
 
-    private static boolean hides(String key, String value) {
+    /// Returns whether a config value must be left out as a whole.
+    public static boolean hides(String key, String value) {
         if (VERDICTS.size() > REMEMBERED) {
             VERDICTS.clear();
         }
