@@ -1,13 +1,18 @@
 package dev.pileus.command;
 
+import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.internal.diagnosis.ClusterDiagnosis;
 import dev.pileus.model.internal.diagnosis.DiagnosisService;
 import dev.pileus.model.internal.diagnosis.MemberDiagnosis;
 import dev.pileus.model.internal.diagnosis.causes.EvidenceTexts;
+import dev.pileus.model.internal.diagnosis.report.ConsoleLog;
+import dev.pileus.model.internal.diagnosis.report.SupportReport;
 import dev.pileus.model.internal.text.SubstitutingWriter;
 import dev.pileus.model.rolling.internal.HostSettings;
 import dev.pileus.model.text.Phrase;
+import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -44,6 +49,12 @@ final class DiagnoseCommand extends ConsoleCommand {
             description = "the format of the output (text)")
     Format format = Format.TEXT;
 
+    @Option(
+            names = "--report",
+            paramLabel = "FILE",
+            description = "also write a report for a forum post to this file")
+    @Nullable Path report;
+
     @Override
     protected int run(Invocation invocation) throws InterruptedException {
         var diagnosis = diagnose(invocation);
@@ -59,7 +70,24 @@ final class DiagnoseCommand extends ConsoleCommand {
                                     new DiagnosisJson(invocation.messages())
                                             .of(diagnosis, shown, status));
         }
-        return status;
+        return report == null || saveReport(invocation, diagnosis, report)
+                ? status
+                : CheckResult.UNKNOWN;
+    }
+
+    /// Returns false after a failure, which goes to standard error only, so that JSON stays valid.
+    private boolean saveReport(Invocation invocation, ClusterDiagnosis diagnosis, Path file) {
+        var content = new SupportReport(invocation.messages()).diagnosis(diagnosis, member::equals);
+        ConsoleLog.newest(invocation.directory()).ifPresent(content::consoleLog);
+        try {
+            SupportReport.save(content.text(), file);
+        } catch (StepPlan.FailedException unsaved) {
+            invocation.warn(unsaved.words());
+            return false;
+        }
+        invocation.warn(Phrase.of("report.saved", file.toString()));
+        invocation.warn(Phrase.of("report.note"));
+        return true;
     }
 
     private ClusterDiagnosis diagnose(Invocation invocation) throws InterruptedException {
