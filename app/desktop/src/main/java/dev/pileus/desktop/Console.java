@@ -14,6 +14,7 @@ import dev.pileus.desktop.elsewhere.OtherClusters;
 import dev.pileus.desktop.fleet.FleetWorkflow;
 import dev.pileus.desktop.inspector.Inspector;
 import dev.pileus.desktop.instances.ConsoleActions;
+import dev.pileus.desktop.report.LogDialog;
 import dev.pileus.desktop.sandbox.SandboxStart;
 import dev.pileus.desktop.settings.Settings;
 import dev.pileus.desktop.shell.ClusterEntry;
@@ -174,6 +175,7 @@ final class Console {
         connections.start();
         new FleetWorkflow(shell, tasks, services, connections).offer(lifetime);
         nearby.offerBuild(lifetime, connections::open);
+        new LogDialog(shell, tasks, services.book().directory()).offer(lifetime);
         settings.setAside()
                 .map(copy -> Phrase.of("connect.damagedSettings", copy.toString()))
                 .ifPresent(text -> shell.notices().add(WindowNotice.of(Tone.CAUTION, text)));

@@ -4,6 +4,7 @@ import dev.pileus.desktop.Startup.StartException;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.StandardError;
 import dev.pileus.desktop.base.Workstation;
+import dev.pileus.desktop.report.LogFileAppender;
 import dev.pileus.desktop.settings.Settings;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.ShellWindow;
@@ -20,6 +21,7 @@ import dev.pileus.model.text.Tone;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -64,6 +66,8 @@ public final class ConsoleMain {
         try {
             start(options);
         } catch (StartException refused) {
+            LoggerFactory.getLogger(ConsoleMain.class)
+                    .warn("Cannot start: {}", refused.getMessage());
             exit(EXIT_FAILURE, String.valueOf(refused.getMessage()));
         }
     }
@@ -82,6 +86,9 @@ public final class ConsoleMain {
                 options.driver()
                         .map(ConsoleDriver::clock)
                         .orElse(Clock.system(ZoneId.systemDefault()));
+        if (!options.captures()) {
+            LogFileAppender.install(directory, clock);
+        }
         startScreen(options, clock, ConsoleMain::prepareToolkit);
         ConnectServices services;
         try {
@@ -174,13 +181,17 @@ public final class ConsoleMain {
     /// keeps running.
     static final class UncaughtExceptions implements Thread.UncaughtExceptionHandler {
         private static final Logger LOG = LoggerFactory.getLogger(UncaughtExceptions.class);
-        private static final WindowNotice NOTICE =
-                WindowNotice.of(Tone.DANGER, Phrase.of("shell.mishap"));
 
         private final Shell shell;
+        private final WindowNotice notice;
 
         UncaughtExceptions(Shell shell) {
             this.shell = shell;
+            var log =
+                    new WindowNotice.Choice(
+                            Phrase.of("report.log.open"),
+                            () -> shell.actions().run(Shell.OPEN_LOG));
+            notice = new WindowNotice(Tone.DANGER, Phrase.of("shell.mishap"), List.of(log));
         }
 
         @Override
@@ -191,8 +202,8 @@ public final class ConsoleMain {
 
         /// Shows the notice about an unexpected error, unless it is already shown.
         private void tell() {
-            if (!shell.notices().contains(NOTICE)) {
-                shell.notices().add(NOTICE);
+            if (!shell.notices().contains(notice)) {
+                shell.notices().add(notice);
             }
         }
     }

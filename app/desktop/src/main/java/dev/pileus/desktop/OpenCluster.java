@@ -51,6 +51,7 @@ import dev.pileus.desktop.placement.ScriptletEditor;
 import dev.pileus.desktop.plan.PlanService;
 import dev.pileus.desktop.planfile.PlanFileActions;
 import dev.pileus.desktop.repair.RepairActions;
+import dev.pileus.desktop.report.ReportDialog;
 import dev.pileus.desktop.rolling.RollingWiring;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.timeline.TimeSlider;
@@ -182,13 +183,15 @@ final class OpenCluster implements AutoCloseable {
         map.offerRaft(lifetime);
         new FormationActions(context).offer();
         new GroupActions(context).offer();
-        new HealthWiring(
+        var health =
+                new HealthWiring(
                         context,
                         services.book().directory(),
                         services.time(),
                         live::refresh,
-                        new RecentChanges(recorded))
-                .offer(live.observations());
+                        new RecentChanges(recorded));
+        health.offer(live.observations());
+        ReportDialog.offer(context, health::assessment);
         ScriptletEditor.addTo(new ClusterSettingsView(context), context).offer();
         new WarningActions(context).offer();
         new InstanceWindow(context).offer();

@@ -8,6 +8,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -45,6 +48,21 @@ class ConsoleMainIT {
         assertThat(run("--shot", "map.png", "--help").said())
                 .contains("--connect", "--lang", "--theme", "--shot");
         assertThat(run("--version").said()).startsWith("Pileus ");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void logsAStartButNoHelp(@TempDir Path home) {
+        var console = new PackagedConsole(home);
+        console.run("--help");
+        assertThat(console.settings()).doesNotExist();
+
+        var withoutDisplay = console.run("--lang", "en");
+
+        assertThat(withoutDisplay.errors()).doesNotContain("Cannot start: ");
+        assertThat(console.settings().resolve("logs/console-1.log"))
+                .content()
+                .contains("Started Pileus ", "WARN  [ConsoleMain] Cannot start: ");
     }
 
     private static Ended run(String... arguments) throws IOException, InterruptedException {

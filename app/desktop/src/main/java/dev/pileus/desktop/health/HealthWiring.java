@@ -7,6 +7,7 @@ import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.health.CephSurvey;
 import dev.pileus.model.health.HealthWatch;
 import dev.pileus.model.health.MuteBook;
+import dev.pileus.model.health.internal.Assessment;
 import dev.pileus.model.health.internal.CheckFinding;
 import dev.pileus.model.health.internal.HealthState;
 import dev.pileus.model.internal.backup.job.BackupWatch;
@@ -65,6 +66,13 @@ public final class HealthWiring implements HealthView.Commands {
         context.lifetime().follow(context.cluster().image(), backups::show);
         view.add(context.lifetime());
         context.lifetime().follow(context.cluster().image(), this::show);
+    }
+
+    /// Returns the findings that the view shows; empty while there are none.
+    public Optional<Assessment> assessment() {
+        return view.state().getValue() instanceof HealthState.Checked checked
+                ? Optional.of(checked.report())
+                : Optional.empty();
     }
 
     private void show(ClusterImage image) {

@@ -50,6 +50,10 @@ final class SettingsMenu {
         return List.of(
                 help("settings-guide", "shell.help.guide", HelpDialog.guide(shell)),
                 help("settings-keys", "shell.help.keys", HelpDialog.keys(shell)),
+                Widgets.item(
+                        "settings-log",
+                        messages.text("report.log.open"),
+                        () -> shell.actions().run(Shell.OPEN_LOG)),
                 version());
     }
 

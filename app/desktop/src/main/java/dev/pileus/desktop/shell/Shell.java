@@ -36,6 +36,9 @@ import javafx.scene.Node;
 /// The model of the main window. Features add their content to it, and the window can be rebuilt
 /// from it at any time, in any language. FX thread only.
 public final class Shell {
+    /// The ID of the action that shows the log of this program.
+    public static final String OPEN_LOG = "log.open";
+
     private final Clock clock;
     private final Look look;
     private final Actions actions;
