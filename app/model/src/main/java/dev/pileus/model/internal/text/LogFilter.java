@@ -16,7 +16,8 @@ public final class LogFilter {
             Pattern.compile(
                     "\\s*at [\\w.$/@<>-]+\\((?:\\w+\\.\\w+(?::\\d+)?|Native Method|Unknown Source)\\)");
     private static final Pattern PEM = Pattern.compile("-----BEGIN.*?(?:-----END[A-Z ]*-*|$)");
-    private static final Pattern PEM_END = Pattern.compile("^.*-----END[A-Z ]*-*");
+    private static final Pattern PEM_END =
+            Pattern.compile("(?<![\\w+/=\\\\\\s])[\\w+/=\\\\\\s]*+-----END[A-Z ]*-*");
     private static final Pattern LAST_WORD = Pattern.compile("(?<!\\S)\\S+\\s*$");
     private static final Pattern BASE64_LINE = Pattern.compile("\\s*[A-Za-z0-9+/=]{12,}\\s*");
 
