@@ -95,6 +95,7 @@
               <includes>
                 <include>dev/pileus/model/cloud/Fake*</include>
                 <include>dev/pileus/model/internal/backup/files/ArchivedTree*</include>
+                <include>dev/pileus/model/internal/diagnosis/report/PlantedSecrets*</include>
                 <include>dev/pileus/model/plan/Guest*</include>
                 <include>dev/pileus/model/plan/Scene*</include>
                 <include>dev/pileus/model/plan/Software*</include>
