@@ -36,6 +36,8 @@ public final class Troubles {
     public static boolean mayNeedRepair(Trouble trouble) {
         return switch (trouble) {
             case Trouble.NoLeader _, Trouble.NoAnswer _ -> true;
+            // A daemon answers 503 until it has opened the database, and 500 if that fails later.
+            case Trouble.Refused(var status, _) -> status == 500 || status == 503;
             case Trouble.Unreachable _ -> ofTunnel(trouble).isEmpty();
             default -> false;
         };

@@ -1,0 +1,63 @@
+package dev.pileus.model.internal.outage;
+
+import dev.pileus.api.MemberStatus;
+import dev.pileus.model.connections.Connector;
+import dev.pileus.model.connections.Opening;
+import dev.pileus.model.history.HistoryFolder;
+import dev.pileus.model.internal.connections.Troubles;
+import dev.pileus.model.internal.state.OwnWork;
+import dev.pileus.model.plan.Quorum;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Link;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.store.Trouble;
+import java.nio.file.Path;
+
+/// Decides when the console goes on without its cluster.
+public final class ClusterOutage {
+    private ClusterOutage() {}
+
+    /// Returns whether the database has no quorum, or cannot be read for a reason that may lie in
+    /// the cluster. A standalone server has no such outage, and a rolling maintenance that is
+    /// advancing expects it.
+    public static boolean isShownBy(ClusterImage image) {
+        if ((image.isRead()
+                        && !image.server().environment().serverClustered()
+                        && image.members().isEmpty())
+                || isExpected(OwnWork.of(image))) {
+            return false;
+        }
+        return image.link() instanceof Link.Interrupted lost
+                ? Troubles.mayNeedRepair(lost.trouble())
+                : Quorum.of(image).state() == Quorum.State.LOST;
+    }
+
+    private static boolean isExpected(OwnWork work) {
+        return work.isAdvancing()
+                && work.run()
+                        .filter(run -> run.stage().stopsHost() || run.stage().concernsAll())
+                        .isPresent();
+    }
+
+    /// Returns whether a member is offline or has stopped answering.
+    public static boolean isDown(MemberImage member) {
+        return member.condition() == MemberStatus.OFFLINE || member.reachability().hasFailed();
+    }
+
+    /// Opens a known cluster that has failed to answer, and returns any other result as it is. A
+    /// mistyped address thus remains an error. Blocks.
+    public static Opening openAnyway(Opening opening, Connector connector, Path configuration) {
+        if (!(opening instanceof Opening.Failed(var connection, var trouble))
+                || !Troubles.mayNeedRepair(trouble)) {
+            return opening;
+        }
+        boolean forbidden =
+                trouble instanceof Trouble.Unreachable(var cause, _)
+                        && cause == Trouble.Unreachable.Cause.SOCKET_FORBIDDEN;
+        boolean known =
+                trouble instanceof Trouble.NoLeader
+                        || connection.pin().isPresent()
+                        || new HistoryFolder(configuration).find(connection).isPresent();
+        return known && !forbidden ? connector.openUnanswered(connection) : opening;
+    }
+}

@@ -1,0 +1,23 @@
+package dev.pileus.model.internal.state;
+
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
+import java.util.List;
+import java.util.Map;
+
+/// What the window has found out about a cluster that cannot be read. An observation.
+///
+/// @param missingVoters those that keep the database from its quorum
+/// @param recorded the instances that each member last held; only for naming them to the user
+public record OutageFacts(List<String> missingVoters, Map<String, List<InstanceKey>> recorded) {
+    public static final OutageFacts NONE = new OutageFacts(List.of(), Map.of());
+
+    public OutageFacts {
+        missingVoters = List.copyOf(missingVoters);
+        recorded = Map.copyOf(recorded);
+    }
+
+    public static OutageFacts of(ClusterImage image) {
+        return Observations.of(image).get(OutageFacts.class).orElse(NONE);
+    }
+}
