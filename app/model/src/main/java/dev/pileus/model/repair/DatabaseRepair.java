@@ -51,7 +51,13 @@ public record DatabaseRepair(
 
     @Override
     public List<Object> arguments() {
-        return List.of(name(), aftermath(), commands().stateDirectory() + "/" + copy);
+        var purpose = new ArrayList<Phrase>(List.of(Phrase.of("repair.survivor.purpose", name())));
+        diagnosis.alternative().map(Remark::headline).ifPresent(purpose::addFirst);
+        return List.of(
+                name(),
+                aftermath(),
+                commands().stateDirectory() + "/" + copy,
+                new Phrase.Joined(" ", purpose));
     }
 
     @Override
@@ -75,6 +81,7 @@ public record DatabaseRepair(
     @Override
     public List<Remark> cautions() {
         var cautions = new ArrayList<>(RepairSteps.unverified(survivor()));
+        diagnosis.alternative().ifPresent(cautions::addFirst);
         var advice = SurvivorAdvice.of(diagnosis);
         if (advice.hasDoubtsAbout(name())) {
             cautions.add(advice.remark(name()));

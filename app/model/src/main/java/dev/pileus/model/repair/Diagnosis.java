@@ -102,12 +102,44 @@ public record Diagnosis(ClusterImage image, Probes probes, List<Inspection> insp
                                     "divided",
                                     Phrase.of("repair.verdict.divided.certificates"))
                             : verdict(Tone.DANGER, "divided");
-            case LOST ->
-                    verdict(
-                            Tone.DANGER,
-                            "lost",
-                            Phrase.of("repair.verdict.silent", silentVoters(), quorum().missing()));
+            case LOST -> lost();
         };
+    }
+
+    private Remark lost() {
+        var lost =
+                verdict(
+                        Tone.DANGER,
+                        "lost",
+                        Phrase.of("repair.verdict.silent", silentVoters(), quorum().missing()));
+        return alternative()
+                .map(first ->
+                        new Remark(
+                                Tone.DANGER,
+                                first.headline(),
+                                new Phrase.Joined(" ", List.of(first.detail(), lost.sentences()))))
+                .orElse(lost);
+    }
+
+    /// Advises against a recovery while the host of a voter that it would give up responds.
+    Optional<Remark> alternative() {
+        var survivor = latest().map(Inspection::member).orElse("");
+        var responding =
+                configuration().stream()
+                        .filter(DatabaseMember::isVoter)
+                        .map(DatabaseMember::name)
+                        .filter(name -> !name.equals(survivor) && probes.refusing().contains(name))
+                        .toList();
+        return responding.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Remark(
+                                Tone.DANGER,
+                                Phrase.of(
+                                        "repair.responds",
+                                        String.join(", ", responding),
+                                        responding.size()),
+                                Phrase.of("repair.responds.detail")));
     }
 
     private Phrase aboutLeftovers() {

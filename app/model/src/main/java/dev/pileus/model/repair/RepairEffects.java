@@ -3,6 +3,7 @@ package dev.pileus.model.repair;
 import dev.pileus.model.internal.effect.Affected;
 import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.effect.Effect.Kind;
+import dev.pileus.model.internal.state.OutageFacts;
 import dev.pileus.model.internal.ties.LocalVolume;
 import dev.pileus.model.internal.ties.RootDisks;
 import dev.pileus.model.store.ClusterImage;
@@ -67,9 +68,28 @@ final class RepairEffects {
                 || image.isRestricted()
                 || !image.isCurrent(Part.INSTANCES)
                 || !image.isCurrent(Part.POOLS)) {
-            effects.add(givenUp(Affected.Type.MEMBER.named(member)).certainIf(false));
+            effects.add(unknownOn(member, image));
         }
         return effects;
+    }
+
+    /// Names the recorded instances, which prove nothing about what the member holds now.
+    private static Effect unknownOn(String member, ClusterImage image) {
+        var effect = givenUp(Affected.Type.MEMBER.named(member)).certainIf(false);
+        var recorded =
+                OutageFacts.of(image).recorded().getOrDefault(member, List.of()).stream()
+                        .filter(key -> image.instance(key).isEmpty())
+                        .map(InstanceKey::title)
+                        .sorted()
+                        .toList();
+        return recorded.isEmpty()
+                ? effect
+                : effect.because(
+                        Phrase.of(
+                                "repair.effect.recorded",
+                                member,
+                                Phrase.firstOf(recorded, 8, ", "),
+                                Phrase.of("repair.effect.save")));
     }
 
     private static Effect givenUp(Affected subject) {

@@ -13,8 +13,12 @@ import dev.pileus.client.ServerClient;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.internal.briefing.Briefings;
+import dev.pileus.model.internal.state.Observations;
+import dev.pileus.model.internal.state.OutageFacts;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Scene;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.PortProbe;
 import dev.pileus.model.store.PortProbe.Result;
 import dev.pileus.model.store.Trouble;
@@ -132,6 +136,27 @@ class DatabaseRepairTest {
     void callsWhatItCouldNotReadAPossibleLoss() {
         assertThat(effects(Evidence.scene().pending(UnreadPart.Part.INSTANCES)))
                 .contains("DATA_LOST Unknown instances and volumes on m1, m2, m4, m5 may be lost");
+    }
+
+    @Test
+    void namesTheRecordedInstancesAsAPossibleLoss() {
+        var recorded =
+                Map.of(
+                        "m1",
+                        List.of(new InstanceKey("default", "web")),
+                        "m2",
+                        List.of(new InstanceKey("default", "db")),
+                        "m3",
+                        List.of(new InstanceKey("default", "kept")));
+        var image = Observations.add(ClusterImage.nothing(), new OutageFacts(List.of(), recorded));
+        var diagnosis = plan(host(), Product.INCUS, "m3", "m3").diagnosis().with(image);
+
+        assertThat(
+                        String.join(
+                                "\n",
+                                Briefings.effects(new DatabaseRepair(diagnosis, "copy"), image)))
+                .contains("may be lost", "m1 held web", "m2 held db")
+                .doesNotContain("kept");
     }
 
     private String effects(Scene scene) {

@@ -130,6 +130,22 @@ class DiagnosisTest {
     }
 
     @Test
+    void firstAdvisesBringingBackAVoterWhoseHostResponds() {
+        var diagnosis = lost(new Probes(ALL, Map.of(), Set.of("m1", "m3", "m4")), "m1", ROLES);
+        var plan = new DatabaseRepair(diagnosis, "copy");
+
+        assertThat(
+                        List.of(
+                                diagnosis.verdict().headline(),
+                                plan.text("subtitle"),
+                                plan.cautions().getFirst().headline()))
+                .map(ENGLISH::text)
+                .allMatch(
+                        text -> text.startsWith("Try to bring m3 back first: its host responds."));
+        assertThat(lost(answering("m1"), "m1", ROLES).alternative()).isEmpty();
+    }
+
+    @Test
     void namesDifferentCertificatesAsTheCause() {
         var shown = Map.of("m1", Evidence.CERTIFICATE, "m2", new Fingerprint("b".repeat(64)));
 
