@@ -12,6 +12,7 @@ import dev.pileus.model.internal.backup.job.BackupStatus;
 import dev.pileus.model.internal.backup.job.ScheduleStates;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.backup.worth.BackupSummary;
+import dev.pileus.model.internal.outage.ClusterOutage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -40,7 +41,7 @@ final class BackupListPage {
     private final VBox status = new VBox(10);
     private final Label folder = Widgets.label("", "mono", "quiet-text", "excerpt");
     private final Button own;
-    private final Node invitation;
+    private final VBox invitation = new VBox();
     private final VBox list;
     private final VBox root;
 
@@ -66,7 +67,10 @@ final class BackupListPage {
                         "backups-own",
                         messages.text("backups.folder.own"),
                         () -> ownFolder().ifPresent(browser::list));
-        invitation = invitation();
+        VBox.setVgrow(invitation, Priority.ALWAYS);
+        shown.follow(
+                context.cluster().image().map(ClusterOutage::isShownBy),
+                down -> invitation.getChildren().setAll(down ? folderQuestion() : invitation()));
         copies = new CopiesTable(actions, messages, shown);
         test = button("backups-test", "backups.do.test");
         list = new VBox(8, copies.node(), folderLine(), table.node());
@@ -183,6 +187,15 @@ final class BackupListPage {
         return BackupStatus.of(context.image())
                 .flatMap(BackupStatus::setup)
                 .map(BackupSetup::folder);
+    }
+
+    /// Replaces the invitation during an outage, when another computer may well have made backups.
+    private Node folderQuestion() {
+        var box = notice("outage.backups", Phrase.of("outage.backups.detail"));
+        box.getChildren()
+                .add(button("backups-recover", "backups.do.folder", "accent", "keyboard-home"));
+        VBox.setVgrow(box, Priority.ALWAYS);
+        return Widgets.styled(box, "backup-card", "backup-invitation");
     }
 
     private Node invitation() {

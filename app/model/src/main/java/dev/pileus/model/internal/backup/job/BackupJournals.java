@@ -34,7 +34,10 @@ public record BackupJournals(Path configuration) {
         } catch (ClientException hidden) {
             trusted = List.of();
         }
-        return of(ClusterTraits.of(connection.current(), connection.server(), trusted));
+        // A connection that was opened during an outage has no server information of its own.
+        var server =
+                connection.isAnswered() ? connection.server() : connection.api().server().get();
+        return of(ClusterTraits.of(connection.current(), server, trusted));
     }
 
     /// Returns the journal of a cluster whose server and certificates have been read.

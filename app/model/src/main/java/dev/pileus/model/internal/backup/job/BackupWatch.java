@@ -1,11 +1,14 @@
 package dev.pileus.model.internal.backup.job;
 
+import dev.pileus.client.Endpoint;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Link;
 import dev.pileus.model.store.Repeater;
 import dev.pileus.model.store.internal.ObservationSink;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -38,6 +41,7 @@ public final class BackupWatch implements AutoCloseable {
         var before = image;
         image = newest;
         if (!before.server().equals(newest.server())
+                || !before.link().equals(newest.link())
                 || !before.certificates().equals(newest.certificates())) {
             reading.ask();
         }
@@ -46,10 +50,23 @@ public final class BackupWatch implements AutoCloseable {
     private void read() {
         var now = image;
         if (now.isRead()) {
-            var journal = journals.of(connection.current(), now);
-            sink.observe(journal.status());
-            sink.observe(ScheduleStates.ask(journal));
+            publish(journals.of(connection.current(), now));
+        } else if (now.link() instanceof Link.Interrupted) {
+            journals.find(connection.current()).or(this::underAddress).ifPresent(this::publish);
         }
+    }
+
+    /// Finds the journal that a new connection has begun before it got its name.
+    private Optional<BackupJournal> underAddress() {
+        var saved = connection.current();
+        return saved.endpoints().getFirst() instanceof Endpoint.Https first
+                ? saved.pin().flatMap(pin -> journals.seenAs(first.host(), pin.hex()))
+                : Optional.empty();
+    }
+
+    private void publish(BackupJournal journal) {
+        sink.observe(journal.status());
+        sink.observe(ScheduleStates.ask(journal));
     }
 
     @Override
