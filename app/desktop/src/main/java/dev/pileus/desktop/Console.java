@@ -131,6 +131,7 @@ final class Console {
         new ConsoleActions(opened.context(), settings).addTo(inspector);
         if (options.shot().isEmpty() && options.dump().isEmpty()) {
             opened.record();
+            opened.watchOutages();
         }
         // Saves changed member addresses at once, so that a console that is killed can find a live
         // member on its next start.

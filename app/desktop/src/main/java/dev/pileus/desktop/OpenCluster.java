@@ -51,6 +51,7 @@ import dev.pileus.desktop.placement.ScriptletEditor;
 import dev.pileus.desktop.plan.PlanService;
 import dev.pileus.desktop.planfile.PlanFileActions;
 import dev.pileus.desktop.repair.RepairActions;
+import dev.pileus.desktop.repair.outage.OutageWiring;
 import dev.pileus.desktop.report.ReportDialog;
 import dev.pileus.desktop.rolling.RollingWiring;
 import dev.pileus.desktop.shell.Shell;
@@ -90,6 +91,7 @@ final class OpenCluster implements AutoCloseable {
     private final ClusterContext context;
     private final MapView map;
     private final RollingWiring rolling;
+    private final OutageWiring outages;
     private final Tasks tasks;
     private final ClusterHistory recorded;
     private final ClusterRecording recording;
@@ -124,7 +126,7 @@ final class OpenCluster implements AutoCloseable {
         var api = connection.api();
         var clock = services.time().withZone(ZoneId.systemDefault());
         var sources = new Sources(connection, remote, services.book(), services.connector(), clock);
-        plans = new PlanService(shell, shown, activity, tasks, sources, live::refresh, lifetime);
+        plans = new PlanService(shell, shown, activity, tasks, sources, this::refresh, lifetime);
         shell.actions().proposeWith(plans::propose, lifetime);
         context = new ClusterContext(shell, shown, connection, plans, tasks, remote, lifetime);
         var maintenance = new Maintenance(context, operations);
@@ -179,6 +181,7 @@ final class OpenCluster implements AutoCloseable {
                 image -> HeldMemory.measure(connection.api(), image),
                 plans::propose,
                 lifetime);
+        outages = new OutageWiring(context, map, recorded, live.observations());
         shell.views().add(map.view(), lifetime);
         map.offerRaft(lifetime);
         new FormationActions(context).offer();
@@ -215,9 +218,14 @@ final class OpenCluster implements AutoCloseable {
         new MemberActions(shown, maintenance, changes, leftStopped)
                 .offer(shell.actions(), lifetime);
         new BackupsView(context).offer();
+        outages.offer();
         rolling =
                 RollingWiring.offer(
-                        context, live.observations(), services.book().directory(), services.time());
+                        context,
+                        live.observations(),
+                        services.book().directory(),
+                        services.time(),
+                        outages::refresh);
         readRestWhenShown();
     }
 
@@ -238,6 +246,11 @@ final class OpenCluster implements AutoCloseable {
         recorded.startWhenRead(recording, shown.image());
     }
 
+    /// Shows the recorded map and the causes whenever the cluster cannot be read.
+    void watchOutages() {
+        outages.watch();
+    }
+
     /// Returns the recording of the cluster's history, which [#close] ends in the background.
     ClusterRecording recording() {
         return recording;
@@ -251,9 +264,10 @@ final class OpenCluster implements AutoCloseable {
         return map;
     }
 
-    /// Schedules a reload of all cluster data.
+    /// Schedules a reload of all cluster data, and during an outage a new diagnosis.
     void refresh() {
         live.refresh();
+        outages.refresh();
     }
 
     /// Returns the connection's name.

@@ -9,6 +9,7 @@ import dev.pileus.model.connections.OpeningTexts;
 import dev.pileus.model.connections.Resolution;
 import dev.pileus.model.connections.Target;
 import dev.pileus.model.connections.internal.Route;
+import dev.pileus.model.internal.outage.ClusterOutage;
 import dev.pileus.model.text.Messages;
 import java.time.Clock;
 
@@ -24,7 +25,7 @@ final class Startup {
 
     /// The result of connecting at startup.
     sealed interface Start {
-        /// The startup result when the console is connected and the server trusts it.
+        /// The startup result when the server trusts the console, or a known cluster is down.
         ///
         /// @param remote the cluster's remote name in the `incus` or `lxc` client; empty if it has
         ///   none
@@ -57,6 +58,13 @@ final class Startup {
                             .open(connection, token, options.passphraseFile());
         } catch (CommandLineLogin.LoginException failed) {
             throw new StartException(messages.text(failed.words()));
+        }
+        if (person && token.isEmpty()) {
+            opening =
+                    ClusterOutage.openAnyway(
+                            opening,
+                            services.connector(options.route()),
+                            services.book().directory());
         }
         return switch (opening) {
             case Opening.Opened(var cluster) ->

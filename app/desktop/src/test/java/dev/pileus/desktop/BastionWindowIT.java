@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(Desktop.class)
 class BastionWindowIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
-    private static final String REPAIR = "Repair the database…";
+    private static final String DIAGNOSE = "Diagnose the cluster…";
 
     @TempDir private Path settings;
 
@@ -96,7 +96,7 @@ class BastionWindowIT {
         bastion.stop();
         window.awaitNotice("The state of prod is unknown");
         window.photographInAllLooks("route-broken");
-        assertThat(window.says(REPAIR)).isFalse();
+        assertThat(window.says(DIAGNOSE)).isFalse();
         bastion.restart();
         awaitMap(window, "https://");
     }
@@ -127,9 +127,10 @@ class BastionWindowIT {
                 image -> Observations.of(image).get(HostSettings.class).isPresent());
 
         cluster.members().forEach(member -> cluster.killDaemon(member.name()));
+        window.click("#nav-members"); // the map has a banner instead of the notice
         window.awaitNotice("works, but nothing listens");
         window.photographInAllLooks("route-dead");
-        assertThat(window.says(REPAIR)).isTrue();
+        assertThat(window.says(DIAGNOSE)).isTrue();
 
         window.run("cluster.repair");
         window.awaitShown(

@@ -52,7 +52,7 @@ class DatabaseRepairIT {
             window.connect(incus.socket("m2"), image -> image.members().size() == 3);
             incus.killDaemon("m2");
             incus.killDaemon("m3");
-            window.awaitNotice("the cluster cannot be read");
+            window.awaitClickable("#outage-others");
             window.run("cluster.repair");
             window.type("#repair-directory", incus.member("m1").stateDir().toString());
             window.choose("#repair-member", "m3");
@@ -82,6 +82,9 @@ class DatabaseRepairIT {
             window.click("#known-lost");
             window.photograph("repair-unanswered");
             window.click("#wizard-remedy");
+            window.click("#outage-others");
+            window.photograph("outage-nothing-known");
+            window.click("#diagnosis-repair");
             window.awaitSaid("The members cannot be read.");
             window.click("#repair-way-byHand");
             window.click("#wizard-next");
@@ -237,6 +240,7 @@ class DatabaseRepairIT {
         window.click("#wizard-next");
         window.awaitSaid("Go on with the copy of m1");
         window.awaitSaid("Recommended survivor: m1");
+        window.awaitSaid("back first: their hosts respond.");
         // The console has not seen the engine's cluster work, and so knows none of its instances.
         window.awaitSaid(
                 cluster instanceof PileusCluster

@@ -79,6 +79,7 @@ class LimitedRightsIT {
                             "cluster.balance",
                             "connect.rename",
                             "view.raft",
+                            "cluster.diagnose",
                             "cluster.repair");
         }
     }

@@ -29,6 +29,7 @@ import dev.pileus.model.rolling.RollingPlan;
 import dev.pileus.model.rolling.RollingRequest;
 import dev.pileus.model.rolling.RollingRunner;
 import dev.pileus.model.rolling.RunState;
+import dev.pileus.model.store.Link;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
@@ -163,7 +164,10 @@ class OwnWorkIT {
     private void repairWithoutTheOthers(LiveConsole window, IncusCluster cluster) {
         cluster.members().forEach(member -> cluster.killDaemon(member.name()));
         var started = directory.resolve("started");
-        window.awaitNotice("the cluster cannot be read");
+        window.awaitImage(
+                "the outage",
+                Duration.ofMinutes(2),
+                image -> image.link() instanceof Link.Interrupted);
         window.run("cluster.repair");
         window.choose("#repair-member", "m1");
         window.type("#repair-directory", cluster.member("m1").stateDir().toString());

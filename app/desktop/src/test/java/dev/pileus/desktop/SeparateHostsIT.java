@@ -166,7 +166,8 @@ class SeparateHostsIT {
                             .untilAsserted(write::output);
                 }
             }
-            window.clickCard("srv-a");
+            window.click("#nav-map");
+            window.awaitClickable("#outage-others");
             photograph("split");
             hosts.heal();
 

@@ -12,6 +12,7 @@ import dev.pileus.model.connections.IdentityChoice;
 import dev.pileus.model.connections.Logins;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.connections.Target;
+import dev.pileus.trust.Fingerprint;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -66,6 +67,23 @@ class StartupTest {
                 .hasMessageContaining("does not open");
         Files.writeString(file, LockedKeys.PASSPHRASE + "\r\n");
         assertThatThrownBy(() -> start("--passphrase-file", file.toString()))
+                .hasMessageStartingWith("Nothing listens");
+    }
+
+    @Test
+    void opensAKnownClusterThatIsDownUnlessItOnlyCaptures() throws Exception {
+        services.book()
+                .save(
+                        services.book()
+                                .connections()
+                                .getFirst()
+                                .presenting(new IdentityChoice.Own())
+                                .pinned(new Fingerprint("a".repeat(64))));
+
+        try (var connection = ((Startup.Start.Connected) start()).connection()) {
+            assertThat(connection.isAnswered()).isFalse();
+        }
+        assertThatThrownBy(() -> start("--dump", "x.json"))
                 .hasMessageStartingWith("Nothing listens");
     }
 

@@ -32,6 +32,12 @@ public final class ClusterStatus {
     /// Id of the action that repairs the database.
     public static final String REPAIR = "cluster.repair";
 
+    /// Id of the action that tells why members are down, and lists the ways out.
+    public static final String DIAGNOSE = "cluster.diagnose";
+
+    /// Id of the action that does so for one member.
+    public static final String DIAGNOSE_MEMBER = "member.diagnose";
+
     /// Id of the action that replaces the cluster certificate.
     public static final String REPLACE_CERTIFICATE = "cluster.certificate";
 
@@ -49,6 +55,9 @@ public final class ClusterStatus {
 
     /// Updates the window's status whenever the cluster state changes, until `lifetime` ends.
     public void follow(ShownCluster cluster, Lifetime lifetime) {
+        Runnable tell = () -> tellOf(cluster.image().get(), cluster.outageShown().get());
+        lifetime.follow(cluster.image(), _ -> tell.run());
+        lifetime.follow(cluster.outageShown(), _ -> tell.run());
         lifetime.follow(cluster.image(), this::show);
     }
 
@@ -60,7 +69,6 @@ public final class ClusterStatus {
         var open = shell.clusters().open();
         open.set(open.get().map(entry -> known ? described(entry, image) : entry));
         shell.projects().offer(image.definitions().projectNames());
-        tellOf(image);
         expiry.show(image);
     }
 
@@ -86,8 +94,8 @@ public final class ClusterStatus {
 
     /// Shows a notice for a lost connection, a lost quorum, a disputed leader or stalled
     /// heartbeats. It appears once, however many state updates report it.
-    private void tellOf(ClusterImage image) {
-        var met =
+    private void tellOf(ClusterImage image, boolean explained) {
+        var found =
                 image.link() instanceof Link.Interrupted lost
                         ? Optional.<Object>of(lost)
                         : Optional.of(Quorum.of(image).state())
@@ -95,6 +103,7 @@ public final class ClusterStatus {
                                 .<Object>map(state -> state)
                                 .or(() -> split(image))
                                 .or(() -> stalled(image));
+        var met = found.filter(_ -> !explained);
         if (met.equals(trouble)) {
             return;
         }
@@ -134,7 +143,7 @@ public final class ClusterStatus {
         if (!(image.link() instanceof Link.Interrupted lost)) {
             var quorum = Quorum.of(image);
             var text = Phrase.of("status.quorum.lost.notice", quorum.online(), quorum.voters());
-            return new WindowNotice(Tone.DANGER, text, repairs());
+            return new WindowNotice(Tone.DANGER, text, diagnosis());
         }
         var name = shell.clusters().openName().orElse("");
         var brief =
@@ -153,7 +162,7 @@ public final class ClusterStatus {
                         .map(run ->
                                 Phrase.of("ownwork.run.linkLost", loss, run.headline(lost.since())))
                         .orElse(loss);
-        var choices = new ArrayList<WindowNotice.Choice>(inDatabase ? repairs() : List.of());
+        var choices = new ArrayList<WindowNotice.Choice>(inDatabase ? diagnosis() : List.of());
         choices.add(WindowNotice.Choice.details(() -> showDetails(brief, lost.trouble())));
         return new WindowNotice(Tone.DANGER, text, choices);
     }
@@ -165,8 +174,8 @@ public final class ClusterStatus {
         shell.explain(new Problem(title, cause.words(), List.of(), Optional.empty()));
     }
 
-    private List<WindowNotice.Choice> repairs() {
-        return WindowNotice.Choice.of(shell.actions(), REPAIR).stream().toList();
+    private List<WindowNotice.Choice> diagnosis() {
+        return WindowNotice.Choice.of(shell.actions(), DIAGNOSE).stream().toList();
     }
 
     /// Builds the top bar's status pills for a cluster.

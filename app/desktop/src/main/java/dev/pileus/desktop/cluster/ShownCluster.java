@@ -10,8 +10,10 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.SimpleBooleanProperty;
 import org.jspecify.annotations.Nullable;
 
 /// Holds the cluster state that the window shows. If updates arrive faster than the FX thread
@@ -22,6 +24,7 @@ public final class ShownCluster {
     private final AtomicReference<@Nullable ClusterImage> next = new AtomicReference<>();
     private final ReadOnlyObjectWrapper<Set<InstanceKey>> failed =
             new ReadOnlyObjectWrapper<>(Set.of());
+    private final BooleanProperty outageShown = new SimpleBooleanProperty();
     private final ShownHosts hosts = new ShownHosts(image.getReadOnlyProperty());
     private final InstanceStates states =
             new InstanceStates(image.getReadOnlyProperty(), hosts::want);
@@ -42,6 +45,11 @@ public final class ShownCluster {
         failed.set(
                 Stream.concat(failed.get().stream(), instances.stream())
                         .collect(Collectors.toSet()));
+    }
+
+    /// Returns whether the view on the screen explains an outage, which then needs no notice.
+    public BooleanProperty outageShown() {
+        return outageShown;
     }
 
     public InstanceStates states() {

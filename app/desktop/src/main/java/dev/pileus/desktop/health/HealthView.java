@@ -2,6 +2,7 @@ package dev.pileus.desktop.health;
 
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.cluster.ClusterStatus;
 import dev.pileus.desktop.cluster.EntitySource;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.CountBadge;
@@ -139,7 +140,13 @@ final class HealthView {
     }
 
     void remedy(CheckFinding finding) {
+        // The released steps of a remedy lack the diagnosis, so its label stands for it.
+        var label = finding.remedy().label();
         switch (finding.remedy().step()) {
+            case Remedy.Step.Show(var member) when label.equals(Phrase.of("outage.why")) ->
+                    shell.actions().run(ClusterStatus.DIAGNOSE_MEMBER, member);
+            case Remedy.Step _ when label.equals(Phrase.of("outage.diagnose")) ->
+                    shell.actions().run(ClusterStatus.DIAGNOSE);
             // The released pages of a remedy lack this view.
             case Remedy.Step.Open _ when finding.code().name().equals("BACKUPS") ->
                     shell.views().show(View.Place.BACKUPS);

@@ -72,8 +72,8 @@ public final class ClusterHistory {
         map = Optional.of(show);
     }
 
-    /// Returns the history store; empty until the cluster has been loaded, and if this console run
-    /// records no history.
+    /// Returns the history store; empty until the cluster has been loaded or found to be down, and
+    /// if this console run records no history.
     public ObservableValue<Optional<HistoryStore>> store() {
         return store;
     }
@@ -125,6 +125,14 @@ public final class ClusterHistory {
         lifetime.atEnd(changes::close);
         store.set(Optional.of(running.store()));
         changed(running.state());
+    }
+
+    /// Shows what was recorded earlier, until a recorder has started.
+    public void showEarlier(HistoryStore earlier) {
+        if (store.get().isEmpty()) {
+            store.set(Optional.of(earlier));
+            revision.set(revision.get() + 1);
+        }
     }
 
     /// A query on the history store.

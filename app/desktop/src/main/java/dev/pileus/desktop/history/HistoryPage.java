@@ -61,7 +61,11 @@ final class HistoryPage {
         root.getStyleClass().add("table-view-page");
         root.getStylesheets().add(RecentChanges.styleSheet());
         root.getChildren().setAll(heading(), filters.node(), caution, card());
-        placeholder(Phrase.of("history.loading"));
+        placeholder(
+                Phrase.of(
+                        history.store().getValue().isEmpty()
+                                ? "history.unopened"
+                                : "history.loading"));
         lifetime.follow(history.state(), this::showState);
         lifetime.follow(history.revision(), _ -> read());
         lifetime.follow(root.sceneProperty(), _ -> read());
@@ -85,6 +89,7 @@ final class HistoryPage {
         turn.setOnAction(_ -> view.turn(view.isOff()));
         var delete = item("history.action.delete", view::delete);
         delete.getStyleClass().add("dangerous");
+        delete.disableProperty().bind(turn.disableProperty());
         var export =
                 menu(
                         "export",
@@ -185,6 +190,7 @@ final class HistoryPage {
                             case OFF, FAILING -> "history.state.none";
                         }));
         turn.setText(messages.text(view.isOff() ? "history.action.on" : "history.action.off"));
+        turn.setDisable(history.recorder().isEmpty());
         var off = view.isOff() ? messages.text("history.off") : "";
         caution.setText(state.fault().map(fault -> messages.text(fault.text())).orElse(off));
         caution.setVisible(!caution.getText().isEmpty());

@@ -6,6 +6,7 @@ import dev.pileus.desktop.base.LatestTask;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.cluster.ClusterCertificate;
+import dev.pileus.desktop.cluster.ClusterStatus;
 import dev.pileus.desktop.content.Fact;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.theme.internal.Widgets;
@@ -94,6 +95,15 @@ final class MemberController {
         offers = new ActionButtons(actions, messages, buttons, more, note);
         services = new VerdictPane(rebootRows, messages, actions);
         reboot.setVisible(false);
+        silence.getChildren()
+                .add(
+                        Widgets.button(
+                                "inspector-why",
+                                messages.text("outage.why"),
+                                () ->
+                                        actions.run(
+                                                ClusterStatus.DIAGNOSE_MEMBER,
+                                                new Entity.Member(name.getText()))));
     }
 
     void show(MemberImage member, ClusterImage image) {

@@ -2,6 +2,7 @@ package dev.pileus.desktop.map;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
+import dev.pileus.model.internal.outage.OutageMap;
 import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.internal.status.MemberStanding;
 import dev.pileus.model.plan.Doubt;
@@ -12,6 +13,7 @@ import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.MemberImage.MemberLoad;
 import dev.pileus.model.store.Reachability;
 import dev.pileus.model.store.UnreadPart;
+import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import dev.pileus.model.timeline.RecordedInstance;
@@ -57,9 +59,12 @@ record CardContent(
     ///
     /// @param name the status, with the reachability where the status does not tell it
     /// @param current whether the status and the roles come from a current, undisputed member list
-    record Presence(Tone tone, Phrase name, Reachability reachability, boolean current) {
+    /// @param diagnosed whether the name and the message are those of a diagnosis
+    record Presence(
+            Tone tone, Phrase name, Reachability reachability, boolean current, boolean diagnosed) {
         static Presence of(MemberImage member, MemberStanding standing, boolean current) {
-            return new Presence(standing.tone(), standing.name(), member.reachability(), current);
+            return new Presence(
+                    standing.tone(), standing.name(), member.reachability(), current, false);
         }
     }
 
@@ -80,6 +85,31 @@ record CardContent(
                 Stream.empty(),
                 false,
                 Presence.of(image, MemberStanding.of(image), !member.disputed()));
+    }
+
+    /// Returns the card of a member during an outage, when no instance is known to run.
+    static CardContent of(
+            OutageMap.Card card, List<RecordedInstance> instances, Messages messages) {
+        var plain = of(card.member());
+        var remark = card.remark();
+        return new CardContent(
+                plain.member,
+                plain.address,
+                plain.condition,
+                plain.status,
+                messages.text(remark.detail()),
+                new Presence(
+                        remark.tone(),
+                        remark.headline(),
+                        plain.presence.reachability(),
+                        false,
+                        true),
+                plain.badges,
+                plain.home,
+                plain.groups,
+                sorted(instances.stream().map(instance -> InstanceDot.of(instance, false))),
+                Optional.empty(),
+                false);
     }
 
     /// Returns this card with instances from the recorded history.

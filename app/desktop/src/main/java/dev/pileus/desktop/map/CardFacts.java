@@ -3,6 +3,7 @@ package dev.pileus.desktop.map;
 import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
 import dev.pileus.desktop.cluster.InstanceAddresses;
+import dev.pileus.model.internal.outage.OutageMap;
 import dev.pileus.model.internal.state.ApartRules;
 import dev.pileus.model.internal.state.InstanceMemory;
 import dev.pileus.model.internal.state.MeasuredUsage;
@@ -19,6 +20,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,6 +34,7 @@ final class CardFacts {
 
     private final ClusterImage image;
     private final DrawnMoves moves;
+    private final Optional<OutageMap> outage;
     private final CardTexts texts;
     private final Messages messages;
     private final Map<Asked, Sheet> sheets = new HashMap<>();
@@ -52,6 +55,7 @@ final class CardFacts {
     ///
     /// @param broken whether the instance breaks its rule
     /// @param note the address, or the state or move that replaces it
+    /// @param memory during an outage, the last known state and backup instead
     record Row(
             InstanceDot dot,
             Role role,
@@ -73,6 +77,12 @@ final class CardFacts {
     private record Derived(ApartRules rules, Set<InstanceKey> breaking) {}
 
     CardFacts(ClusterImage image, DrawnMoves moves, CardTexts texts) {
+        this(image, moves, texts, Optional.empty());
+    }
+
+    private CardFacts(
+            ClusterImage image, DrawnMoves moves, CardTexts texts, Optional<OutageMap> outage) {
+        this.outage = outage;
         this.image = image;
         this.moves = moves;
         this.texts = texts;
@@ -80,6 +90,10 @@ final class CardFacts {
     }
 
     /// Returns the facts of a past map, of which only names and states are recorded.
+    static CardFacts of(PastMap map, CardTexts texts) {
+        return new CardFacts(ClusterImage.nothing(), DrawnMoves.NONE, texts, map.outage());
+    }
+
     static CardFacts none(CardTexts texts) {
         return new CardFacts(ClusterImage.nothing(), DrawnMoves.NONE, texts);
     }
@@ -186,7 +200,18 @@ final class CardFacts {
                 rule.isEmpty() ? "" : messages.text("map.row.apart", rule),
                 role != Role.ARRIVES && derived().breaking().contains(dot.key()),
                 note,
-                instance.filter(_ -> dot.isUp()).map(this::memory).orElse(""));
+                instance.filter(_ -> dot.isUp())
+                        .map(this::memory)
+                        .or(() -> outage.flatMap(map -> lastKnown(map, card, dot)))
+                        .orElse(""));
+    }
+
+    private Optional<String> lastKnown(OutageMap map, CardContent card, InstanceDot dot) {
+        return map.recorded().instancesOn(card.member()).stream()
+                .filter(instance -> instance.key().equals(dot.key()))
+                .findFirst()
+                .map(map::note)
+                .map(messages::text);
     }
 
     private String note(Instance instance, InstanceDot dot) {

@@ -83,7 +83,8 @@ final class InstanceRow extends Pane {
         dot.resizeRelocate(9, middle - 5, 10, 10);
         double memoryLeft = getWidth() - GAP - memory.prefWidth(-1);
         CardList.place(memory, memoryLeft, middle, getWidth());
-        double noteLeft = getWidth() - Math.clamp(getWidth() * 0.46, 156, 230);
+        double noteLeft =
+                Math.min(memoryLeft, getWidth() - Math.clamp(getWidth() * 0.46, 156, 230));
         CardList.place(note, noteLeft, middle, memoryLeft - noteLeft - 4);
         double room = noteLeft - GAP - NAME_LEFT;
         double ruleWidth = rule.isVisible() ? rule.prefWidth(-1) + GAP : 0;

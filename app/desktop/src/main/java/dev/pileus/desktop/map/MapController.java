@@ -2,6 +2,7 @@ package dev.pileus.desktop.map;
 
 import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.cluster.ClusterStatus;
 import dev.pileus.desktop.map.MapActions.LaneMode;
 import dev.pileus.desktop.map.MapActions.TrayProgress;
 import dev.pileus.desktop.theme.Icons;
@@ -14,6 +15,7 @@ import dev.pileus.model.join.ExpectedMember;
 import dev.pileus.model.plan.FailureImpact;
 import dev.pileus.model.plan.RaftOverview;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Link;
 import dev.pileus.model.store.UnreadPart.Part;
@@ -118,7 +120,9 @@ public final class MapController {
         this.facts = CardFacts.none(texts);
         this.stage =
                 new MapStage(
-                        () -> new MemberCard(texts, colours),
+                        () ->
+                                new MemberCard(texts, colours)
+                                        .explaining(this::canExplain, this::explain),
                         member -> new ExpectedCard(member, shown, texts, menu, messages),
                         texts,
                         colours);
@@ -180,6 +184,19 @@ public final class MapController {
                                         lanes.get() == LaneMode.FAILURE_DOMAINS
                                                 ? lane.name()
                                                 : ExpectedMember.DEFAULT));
+    }
+
+    private boolean canExplain(CardContent card) {
+        return card.presence().diagnosed() || (past.isEmpty() && card.isMissing());
+    }
+
+    private void explain(String member) {
+        menu.run(ClusterStatus.DIAGNOSE_MEMBER, new Entity.Member(member));
+    }
+
+    /// Adds a node between the toolbar and the lanes.
+    void addAbove(Node node) {
+        content.getChildren().add(1, node);
     }
 
     /// Adds a node at the bottom of the map view, below the maintenance tray.
@@ -348,10 +365,10 @@ public final class MapController {
         var resting =
                 map.cards().stream().filter(card -> card.condition().inMaintenance()).toList();
         tray.showPast(resting, map.marks(), dropRow.isLow());
-        dropRow.fold(dropRow.isLow() && resting.isEmpty());
+        dropRow.fold((dropRow.isLow() || map.outage().isPresent()) && resting.isEmpty());
         var view = viewport();
         var layout = MapLayout.of(lanes.get(), map.cards(), List.of(), List.of(), view);
-        stage.showPast(layout, map.marks());
+        stage.showPast(layout, map);
         footer.show(stage.edges(), "");
     }
 

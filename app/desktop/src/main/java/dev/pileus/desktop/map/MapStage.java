@@ -91,10 +91,10 @@ final class MapStage extends Region {
     }
 
     /// Draws a layout of a past cluster state, with nothing selected and no failure previewed.
-    void showPast(MapLayout newLayout, PastMap.Marks newDiffering) {
+    void showPast(MapLayout newLayout, PastMap map) {
         duties = _ -> "";
-        facts = CardFacts.none(texts);
-        differing = newDiffering;
+        facts = CardFacts.of(map, texts);
+        differing = map.marks();
         failure = FailureMarks.NONE;
         selected = Set.of();
         marked = null;

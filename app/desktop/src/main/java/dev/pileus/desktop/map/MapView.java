@@ -11,6 +11,7 @@ import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.desktop.shell.Views;
 import dev.pileus.desktop.theme.Screens;
+import dev.pileus.model.internal.outage.OutageMap;
 import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.store.ClusterImage;
@@ -46,6 +47,9 @@ public final class MapView implements Content {
             new SimpleObjectProperty<>(LaneMode.FAILURE_DOMAINS);
     private final ObjectProperty<Optional<PastMap>> past =
             new SimpleObjectProperty<>(Optional.empty());
+    private final ObjectProperty<Optional<OutageMap>> outage =
+            new SimpleObjectProperty<>(Optional.empty());
+    private Optional<Content> above = Optional.empty();
     private Optional<Content> below = Optional.empty();
     private Optional<BalancePreview> balance = Optional.empty();
     private @Nullable MapController drawn;
@@ -54,6 +58,16 @@ public final class MapView implements Content {
         this.shell = shell;
         this.cluster = cluster;
         this.actions = actions;
+    }
+
+    /// Sets the content shown above the lanes; call it before the map is opened.
+    public void showAbove(Content content) {
+        above = Optional.of(content);
+    }
+
+    /// Returns the property with what replaces the present while the cluster cannot be read.
+    public ObjectProperty<Optional<OutageMap>> outage() {
+        return outage;
     }
 
     /// Sets the content shown below the map; call it before the map is opened.
@@ -105,6 +119,7 @@ public final class MapView implements Content {
                         MaterialDesignS.SCALE_BALANCE,
                         entity ->
                                 entity instanceof Entity.Console
+                                        && outage.get().isEmpty()
                                         && cluster.image().get().members().size() > 1,
                         _ -> {
                             if (lanes.get() == LaneMode.RAFT) {
@@ -134,6 +149,7 @@ public final class MapView implements Content {
                         messages, shell.look(), actions, shell.actions(), lanes, lifetime);
         var node = Screens.MAP_VIEW.open(messages, map);
         below.ifPresent(content -> map.addBelow(content.open(messages, lifetime)));
+        above.ifPresent(content -> map.addAbove(content.open(messages, lifetime)));
         drawn = map;
         lifetime.atEnd(() -> drawn = null);
         // Pauses map updates while another view is shown, and resumes with the latest cluster
@@ -165,10 +181,19 @@ public final class MapView implements Content {
             map.addBar(bar);
             lifetime.follow(preview.state(), state -> map.showMoves(state.moves()));
             lifetime.follow(past, moment -> moment.ifPresent(_ -> preview.discard()));
+            lifetime.follow(outage, down -> down.ifPresent(_ -> preview.discard()));
         });
         lifetime.follow(
                 shell.selection().entity(), entity -> map.mark(members(entity), instance(entity)));
-        lifetime.follow(past, map::showPast);
+        Runnable showPast =
+                () ->
+                        map.showPast(
+                                past.get()
+                                        .or(() ->
+                                                outage.get()
+                                                        .map(down -> PastMap.of(down, messages))));
+        lifetime.follow(past, _ -> showPast.run());
+        lifetime.follow(outage, _ -> showPast.run());
         return node;
     }
 

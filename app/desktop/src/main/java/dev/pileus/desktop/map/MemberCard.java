@@ -8,11 +8,14 @@ import dev.pileus.model.store.MemberImage.MemberLoad;
 import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javafx.css.PseudoClass;
 import javafx.geometry.Point2D;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.MouseEvent;
@@ -32,6 +35,7 @@ final class MemberCard extends Pane {
     private static final PseudoClass SILENT = PseudoClass.getPseudoClass("silent");
     private static final PseudoClass FAILING = PseudoClass.getPseudoClass("failing");
     private static final PseudoClass LISTING = PseudoClass.getPseudoClass("listing");
+    private static final PseudoClass DIAGNOSED = PseudoClass.getPseudoClass("diagnosed");
     private static final double LEFT = 14;
 
     private static final double DOTS_TOP = 76;
@@ -51,6 +55,8 @@ final class MemberCard extends Pane {
     private final Label message = Widgets.label("", "member-message");
     private final Label needed = Widgets.label("", "needed");
     private final Label tag = Widgets.label("", "card-tag");
+    private final Button why = Widgets.styled(new Button(), "link", "card-why");
+    private Predicate<CardContent> explainable = _ -> false;
     private @Nullable CardList list;
     private RowMeasures listing = RowMeasures.NONE;
     private @Nullable Tooltip fullText;
@@ -76,7 +82,15 @@ final class MemberCard extends Pane {
         getChildren()
                 .addAll(
                         status, name, address, badges, dots, processor, memory, condition, message,
-                        groups, needed, tag);
+                        groups, needed, tag, why);
+    }
+
+    /// Gives the card a link to the diagnosis of its member, shown while `offered` holds.
+    MemberCard explaining(Predicate<CardContent> offered, Consumer<String> explain) {
+        explainable = offered;
+        why.setFocusTraversable(false);
+        why.setOnAction(_ -> content().map(CardContent::member).ifPresent(explain));
+        return this;
     }
 
     /// Fills the card with a member's data at a level of detail; does nothing if both are
@@ -86,6 +100,7 @@ final class MemberCard extends Pane {
     ///   and load; empty outside the Raft view
     /// @param room the rows that the card has room for; used only at full detail
     void show(CardContent newContent, String newDuty, Detail newDetail, RowMeasures room) {
+        why.setVisible(newDetail == Detail.FULL && explainable.test(newContent));
         var newListing = newDetail == Detail.FULL ? room : RowMeasures.NONE;
         if (newContent.equals(content)
                 && newDuty.equals(duty)
@@ -113,12 +128,20 @@ final class MemberCard extends Pane {
                                 .limit(detail == Detail.MEDIUM ? 1 : Long.MAX_VALUE)
                                 .map(badge -> badgeNode(newContent, badge))
                                 .toList());
-        groups.getChildren().setAll(newContent.groups().stream().map(MemberCard::chip).toList());
+        groups.getChildren()
+                .setAll(
+                        newContent.groups().stream()
+                                .filter(group -> !group.isEmpty())
+                                .map(MemberCard::chip)
+                                .toList());
         dots.setVisible(detailed && duty.isEmpty() && !isListing());
         if (dots.isVisible()) {
             dots.show(newContent.dots(), full);
         }
-        boolean calm = newContent.presence().tone() == Tone.OK && duty.isEmpty();
+        boolean diagnosed = newContent.presence().diagnosed();
+        why.setText(texts.messages().text(diagnosed ? "outage.details" : "outage.why.brief"));
+        pseudoClassStateChanged(DIAGNOSED, diagnosed);
+        boolean calm = newContent.presence().tone() == Tone.OK && duty.isEmpty() && !diagnosed;
         showLoad(newContent.load(), detailed && calm && !isListing());
         showCondition(newContent, detailed && !calm);
         groups.setVisible(full && (calm || isListing() || message.getText().isEmpty()));
@@ -311,7 +334,7 @@ final class MemberCard extends Pane {
         badges.resizeRelocate(
                 LEFT,
                 compact ? 84 : 42,
-                Math.min(innerWidth(), badges.prefWidth(-1)),
+                Math.min(innerWidth() - placeLink(right, 52), badges.prefWidth(-1)),
                 badges.prefHeight(-1));
         dots.placeDots(LEFT, DOTS_TOP);
         var barWidth = (innerWidth() - 8) / 2;
@@ -354,11 +377,17 @@ final class MemberCard extends Pane {
 
         double width = getPrefWidth() - 2 * left;
         double top = 2 * middle - 2;
-        double height = condition.prefHeight(width);
-        condition.resizeRelocate(left, top, width, height);
+        double beside = width - placeLink(left + width, top + 8);
+        double height = condition.prefHeight(beside);
+        condition.resizeRelocate(left, top, beside, height);
         double room = Math.max(0, listing.head() - top - height);
         message.resizeRelocate(
                 left, top + height, width, Math.min(room, message.prefHeight(width)));
+    }
+
+    /// Places the link to the diagnosis, and returns the width that it takes.
+    private double placeLink(double right, double middle) {
+        return why.isVisible() ? CardList.place(why, right - why.prefWidth(-1), middle, right) : 0;
     }
 
     private void layoutCondition() {

@@ -33,9 +33,7 @@ final class PastLabels {
     void show(Optional<PastMap> past) {
         root.pseudoClassStateChanged(PAST, past.isPresent());
         date.setVisible(past.isPresent());
-        date.setText(
-                past.map(map -> messages.text("timeline.badge", messages.moments().at(map.at())))
-                        .orElse(""));
+        date.setText(past.map(map -> messages.text(map.caption())).orElse(""));
         absence.setText(past.flatMap(PastMap::absence).map(messages::text).orElse(""));
         absence.setVisible(!absence.getText().isEmpty());
     }

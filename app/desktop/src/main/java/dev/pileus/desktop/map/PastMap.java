@@ -1,6 +1,8 @@
 package dev.pileus.desktop.map;
 
+import dev.pileus.model.internal.outage.OutageMap;
 import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.timeline.MapChange;
 import dev.pileus.model.timeline.MapDifference;
@@ -18,13 +20,20 @@ import java.util.Set;
 /// nor load. Immutable; create it in the background, since that takes time linear in the number of
 /// instances.
 public final class PastMap {
-    private final Instant at;
+    private final Phrase caption;
     private final List<CardContent> cards;
     private final Marks marks;
     private final Optional<Phrase> absence;
+    private final Optional<OutageMap> outage;
 
-    private PastMap(Instant at, List<CardContent> cards, Marks marks, Optional<Phrase> absence) {
-        this.at = at;
+    private PastMap(
+            Phrase caption,
+            List<CardContent> cards,
+            Marks marks,
+            Optional<Phrase> absence,
+            Optional<OutageMap> outage) {
+        this.caption = caption;
+        this.outage = outage;
         this.cards = cards;
         this.marks = marks;
         this.absence = absence;
@@ -37,18 +46,47 @@ public final class PastMap {
         var cards = maker.of(state);
         return cards.isEmpty()
                 ? blank(at, Phrase.of("timeline.alone"))
-                : new PastMap(at, cards, Marks.of(state, marked), Optional.empty());
+                : new PastMap(
+                        Phrase.of("timeline.badge", at),
+                        cards,
+                        Marks.of(state, marked),
+                        Optional.empty(),
+                        Optional.empty());
+    }
+
+    /// Returns the map of a cluster that cannot be read. Takes no time for each instance.
+    static PastMap of(OutageMap outage, Messages messages) {
+        var cards =
+                outage.cards().stream()
+                        .map(card ->
+                                CardContent.of(
+                                        card,
+                                        outage.recorded().instancesOn(card.member().name()),
+                                        messages))
+                        .toList();
+        var absence = Optional.of(Phrase.of("outage.noMembers")).filter(_ -> cards.isEmpty());
+        return new PastMap(outage.caption(), cards, Marks.NONE, absence, Optional.of(outage));
     }
 
     /// Returns a map without members.
     ///
     /// @param reason shown in their place
     public static PastMap blank(Instant at, Phrase reason) {
-        return new PastMap(at, List.of(), Marks.NONE, Optional.of(reason));
+        return new PastMap(
+                Phrase.of("timeline.badge", at),
+                List.of(),
+                Marks.NONE,
+                Optional.of(reason),
+                Optional.empty());
     }
 
-    Instant at() {
-        return at;
+    Phrase caption() {
+        return caption;
+    }
+
+    /// Returns what the map was made from, if it stands in for a cluster that cannot be read.
+    Optional<OutageMap> outage() {
+        return outage;
     }
 
     List<CardContent> cards() {

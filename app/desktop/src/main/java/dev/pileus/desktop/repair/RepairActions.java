@@ -32,6 +32,7 @@ public final class RepairActions {
                                         hosts,
                                         time,
                                         context.tasks(),
+                                        () -> context.shell().actions().run(ClusterStatus.DIAGNOSE),
                                         done)
                                 .adopting(context.lifetime());
         context.offer(
@@ -43,7 +44,8 @@ public final class RepairActions {
                         _ -> context.<StepPlan>ask(wizard::apply, plan -> propose(plan, context))));
     }
 
-    private static void propose(StepPlan plan, ClusterContext context) {
+    /// Shows the plan of a repair, which needs no readable cluster.
+    public static void propose(StepPlan plan, ClusterContext context) {
         // The notice about the unreadable cluster would cover the progress in the folded pane.
         context.shell().activityOpen().set(true);
         context.plans().propose(new Entity.Cluster(""), () -> plan);

@@ -4,6 +4,7 @@ import dev.pileus.api.Product;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.repair.MemberAccess.Way;
 import dev.pileus.desktop.repair.RepairWorkflow.Page;
+import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.Form.Choice;
 import dev.pileus.desktop.wizards.Form.Option;
@@ -72,8 +73,20 @@ final class RepairPages {
     }
 
     private Form verdict() {
+        var form =
+                showing(
+                        form(),
+                        "repair-verdict",
+                        Diagnosis::verdict,
+                        said -> Optional.of(remark(said)));
+        Node link =
+                Widgets.link(
+                        "repair-diagnose", messages.text("outage.diagnose"), workflow.diagnose);
         return showing(
-                form(), "repair-verdict", Diagnosis::verdict, said -> Optional.of(remark(said)));
+                form,
+                "repair-causes",
+                Diagnosis::finding,
+                finding -> Optional.of(link).filter(_ -> finding == Finding.LOST));
     }
 
     private Node remark(Remark remark) {

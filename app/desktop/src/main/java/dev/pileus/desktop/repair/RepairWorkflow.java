@@ -91,6 +91,9 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
     /// the user only tells the wizard which member the inspected host belongs to.
     private boolean isCorrecting;
 
+    /// Leaves the wizard for the diagnosis of the members.
+    final Runnable diagnose;
+
     /// Creates the database repair wizard for a connection.
     ///
     /// @param finished receives the repair plan
@@ -100,6 +103,7 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
             Supplier<HostInquiry> hosts,
             InstantSource time,
             Tasks tasks,
+            Runnable diagnose,
             Consumer<StepPlan> finished) {
         super(tasks, new Page.FindOut());
         this.cluster = cluster;
@@ -113,6 +117,7 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
                         new HostRoute(connection.route()));
         this.time = time;
         this.finished = finished;
+        this.diagnose = diagnose;
         this.diagnosis =
                 new SimpleObjectProperty<>(
                         new Diagnosis(cluster.getValue(), Probes.NONE, List.of()));

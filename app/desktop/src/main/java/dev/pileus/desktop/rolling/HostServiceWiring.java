@@ -6,7 +6,9 @@ import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.internal.rolling.HostWatch;
 import dev.pileus.model.rolling.internal.HostInquiry;
 import dev.pileus.model.rolling.internal.HostSettings;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Link;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.store.internal.ObservationSink;
 import dev.pileus.model.text.Phrase;
@@ -21,11 +23,17 @@ final class HostServiceWiring {
     private final RollingContext context;
     private final Supplier<HostInquiry> inquiry;
     private final HostWatch watch;
+    private final Runnable saved;
 
     /// Starts asking, until the connection ends.
     ///
     /// @param inquiry never called on the FX thread
-    HostServiceWiring(RollingContext context, Supplier<HostInquiry> inquiry, ObservationSink sink) {
+    HostServiceWiring(
+            RollingContext context,
+            Supplier<HostInquiry> inquiry,
+            ObservationSink sink,
+            Runnable saved) {
+        this.saved = saved;
         this.context = context;
         this.inquiry = inquiry;
         watch = new HostWatch(inquiry, sink);
@@ -55,13 +63,14 @@ final class HostServiceWiring {
                                         icon,
                                         entity ->
                                                 entity instanceof Entity.Console
-                                                        && context.image()
-                                                                .getValue()
-                                                                .cluster()
-                                                                .enabled(),
+                                                        && hasHosts(context.image().getValue()),
                                         _ -> run.run())
                                 .in(Action.Section.NONE),
                         context.lifetime());
+    }
+
+    private static boolean hasHosts(ClusterImage image) {
+        return image.cluster().enabled() || !(image.link() instanceof Link.Connected);
     }
 
     private void edit() {
@@ -87,6 +96,7 @@ final class HostServiceWiring {
                                 () -> {
                                     close.run();
                                     watch.askAgain();
+                                    saved.run();
                                 }));
     }
 }

@@ -61,11 +61,13 @@ public final class RollingWiring implements AutoCloseable {
     /// Adds rolling maintenance to a cluster for the lifetime of its connection. FX thread only.
     ///
     /// @param directory the console's configuration directory, which holds the saved runs
+    /// @param hostsSaved runs after the user has changed the host access
     public static RollingWiring offer(
             ClusterContext cluster,
             ObservationSink observations,
             Path directory,
-            InstantSource time) {
+            InstantSource time,
+            Runnable hostsSaved) {
         var connection = cluster.connection();
         var watched = new AtomicReference<>(cluster.image());
         cluster.lifetime().follow(cluster.cluster().image(), watched::set);
@@ -80,7 +82,8 @@ public final class RollingWiring implements AutoCloseable {
         new HostServiceWiring(
                         context,
                         () -> RollingRunner.hosts(connection, directory, time),
-                        observations)
+                        observations,
+                        hostsSaved)
                 .offer();
         return new RollingWiring(
                 context, () -> RollingRunner.of(connection, directory, time, watched::get));

@@ -50,6 +50,7 @@ public final class TimeSlider {
     private final ObjectProperty<Optional<SliderState>> state =
             new SimpleObjectProperty<>(Optional.empty());
     private Lifetime inPast = new Lifetime();
+    private Lifetime ofStore = new Lifetime();
 
     public TimeSlider(Shell shell, ShownCluster cluster, MapView map, ClusterHistory history) {
         this.shell = shell;
@@ -102,7 +103,11 @@ public final class TimeSlider {
         };
     }
 
-    private void start(HistoryStore store, InstantSource time, Tasks tasks, Lifetime lifetime) {
+    private void start(HistoryStore store, InstantSource time, Tasks tasks, Lifetime connection) {
+        // The recorder's store replaces the one that was opened during an outage.
+        ofStore.close();
+        var lifetime = connection.child();
+        ofStore = lifetime;
         var slider =
                 new SliderState(new Timeline(store, time), cluster.image(), time, tasks, lifetime);
         lifetime.atEnd(slider::showLive);

@@ -7,8 +7,10 @@ import dev.pileus.cloud.CephStatus;
 import dev.pileus.desktop.Desktop;
 import dev.pileus.desktop.SampleCluster;
 import dev.pileus.desktop.SampleConsole;
+import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.cluster.ClusterStatus;
 import dev.pileus.desktop.shell.Pill;
 import dev.pileus.model.health.CephSurvey;
 import dev.pileus.model.health.HealthChecks;
@@ -22,7 +24,9 @@ import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Link;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.store.Trouble;
+import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import dev.pileus.testkit.Slow;
 import java.nio.file.Path;
@@ -39,6 +43,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 
 @ExtendWith(Desktop.class)
 @Slow
@@ -165,17 +170,25 @@ class HealthViewIT {
     }
 
     @Test
-    void aRemedyProposesItsChangeOrLeadsToItsSubject() {
+    void aRemedyProposesItsChangeOrLeadsToTheDiagnosis() {
         try (var console = open("light", "en", "1440x900")) {
             show(console, SampleCluster.evacuated("node3"));
 
             Desktop.act(console.find(".finding-LEFT_EVACUATED .health-remedy", Button.class)::fire);
             console.click("#health-again");
+            var diagnosed = new CopyOnWriteArrayList<Subject>();
+            var action =
+                    Action.of(
+                            ClusterStatus.DIAGNOSE_MEMBER,
+                            Phrase.of("outage.why"),
+                            MaterialDesignH.HEART_PULSE,
+                            _ -> true,
+                            diagnosed::add);
+            Desktop.act(() -> console.shell().actions().add(action, new Lifetime()));
             console.click(".finding-MEMBER_OFFLINE .health-remedy");
 
             await().untilAsserted(() ->
-                    assertThat(FxThread.ask(() -> console.shell().selection().entity().get()))
-                            .contains(new Entity.Member("node6")));
+                    assertThat(diagnosed).containsExactly(new Entity.Member("node6")));
             assertThat(done)
                     .containsExactly(
                             new MemberRequest.Restore("node3", RestoreMode.EVERYTHING, ""),

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 /// Only notes what the map asks for.
-final class NotedActions implements MapActions {
+public final class NotedActions implements MapActions {
     private final List<String> asked = new ArrayList<>();
 
     /// What was asked for, e.g. `select node3`; on the screen's thread.

@@ -35,9 +35,7 @@ final class MemberOfflineCheck implements HealthCheck {
                         member.silentSince()
                                 .map(since -> Phrase.of("health.offline.since", since))
                                 .orElse(Phrase.of("health.offline.never")),
-                        Remedy.show(
-                                Phrase.of("health.offline.advice"),
-                                new Entity.Member(member.name())));
+                        Remedy.diagnose(Phrase.of("health.offline.advice"), member.name()));
             }
         }
     }

@@ -3,7 +3,6 @@ package dev.pileus.model.health;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.status.DoubtTexts;
-import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.Reachability;
 import dev.pileus.model.text.Phrase;
@@ -51,6 +50,6 @@ final class MemberSilentCheck implements HealthCheck {
                                 : "health.silent",
                         member.name()),
                 Phrase.of("health.silent.evidence", status),
-                Remedy.show(Phrase.of("health.silent.advice"), new Entity.Member(member.name())));
+                Remedy.diagnose(Phrase.of("health.silent.advice"), member.name()));
     }
 }

@@ -1,11 +1,13 @@
 package dev.pileus.model.health;
 
+import dev.pileus.model.internal.state.OutageFacts;
 import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Link;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
@@ -20,7 +22,16 @@ final class NoSpareVoteCheck implements HealthCheck {
     public void run(CheckRun run) {
         var image = run.image();
         var quorum = Quorum.of(image);
-        if (quorum.state() == Quorum.State.LOST) {
+        var diagnosed = OutageFacts.of(image).missingVoters();
+        if (image.link() instanceof Link.Interrupted && !diagnosed.isEmpty()) {
+            run.found(
+                    Severity.ERROR,
+                    Finding.CLUSTER,
+                    LOST,
+                    Phrase.of("health.vote.lost"),
+                    Phrase.of("health.vote.missing", CheckRun.names(diagnosed)),
+                    diagnose(Phrase.of("health.vote.lost.advice"), diagnosed));
+        } else if (quorum.state() == Quorum.State.LOST) {
             report(
                     run,
                     quorum,
@@ -53,6 +64,15 @@ final class NoSpareVoteCheck implements HealthCheck {
         }
     }
 
+    private static Remedy diagnose(Phrase advice, List<String> down) {
+        return new Remedy(
+                advice,
+                Phrase.of("outage.diagnose"),
+                down.isEmpty()
+                        ? new Remedy.Step.Open(Remedy.Page.MAP)
+                        : new Remedy.Step.Show(new Entity.Member(down.getFirst())));
+    }
+
     private static List<String> failing(ClusterImage image) {
         return image.voters().stream()
                 .filter(one -> one.reachability().hasFailed())
@@ -67,10 +87,7 @@ final class NoSpareVoteCheck implements HealthCheck {
                 magnitude != LOST
                         && !failing.isEmpty()
                         && failing.stream().allMatch(OwnWork.of(run.image())::expectsOutage);
-        var remedy =
-                failing.isEmpty()
-                        ? Remedy.open(advice, Remedy.Page.MAP)
-                        : Remedy.show(advice, new Entity.Member(failing.getFirst()));
+
         run.found(
                 planned ? Severity.WARNING : Severity.ERROR,
                 Finding.CLUSTER,
@@ -83,6 +100,6 @@ final class NoSpareVoteCheck implements HealthCheck {
                                 quorum.online(),
                                 quorum.voters(),
                                 CheckRun.names(failing)),
-                planned ? OwnWorkFindings.waitForRun() : remedy);
+                planned ? OwnWorkFindings.waitForRun() : diagnose(advice, failing));
     }
 }

@@ -44,6 +44,12 @@ public record Remedy(Phrase advice, Phrase label, Step step) {
         return show(advice, new Entity.Instance(instance.project(), instance.name()));
     }
 
+    /// Returns a remedy whose link the window leads to the diagnosis of a member.
+    static Remedy diagnose(Phrase advice, String member) {
+        return new Remedy(
+                advice, Phrase.of("outage.why"), new Step.Show(new Entity.Member(member)));
+    }
+
     static Remedy open(Phrase advice, Page page) {
         var label = Phrase.of("health.open." + page.name().toLowerCase(Locale.ROOT));
         return new Remedy(advice, label, new Step.Open(page));

@@ -6,6 +6,8 @@ import static dev.pileus.model.health.HealthScene.usage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Certificate;
+import dev.pileus.model.internal.state.Observations;
+import dev.pileus.model.internal.state.OutageFacts;
 import dev.pileus.model.plan.RestoreMode;
 import dev.pileus.model.plan.Software;
 import dev.pileus.model.request.MemberRequest;
@@ -15,6 +17,7 @@ import dev.pileus.model.store.Trouble;
 import dev.pileus.model.store.UnreadPart.Part;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /// The checks of members, the database, certificates and settings.
@@ -108,6 +111,18 @@ class ClusterChecksTest {
         cluster.scene.silent("m2", "m3");
         assertThat(cluster.outcome(code)).isEqualTo("error cluster");
         assertThat(cluster.finding(code).magnitude()).isGreaterThan(tight.magnitude());
+    }
+
+    @Test
+    void aLostQuorumNamesTheVotersThatTheDiagnosisMisses() {
+        var image =
+                Observations.add(
+                        cluster.scene.interrupted(new Trouble.NoAnswer("")).image(),
+                        new OutageFacts(List.of("m2", "m3"), Map.of()));
+
+        assertThat(HealthChecks.evaluate(image, HealthSurvey.NONE, image.takenAt()).findings())
+                .map(finding -> said(finding.message()))
+                .contains("The database has no quorum. These voters are down: m2, m3.");
     }
 
     @Test

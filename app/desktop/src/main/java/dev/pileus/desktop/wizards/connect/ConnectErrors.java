@@ -53,13 +53,13 @@ final class ConnectErrors {
                 server);
     }
 
-    /// Describes a failure to open a known cluster. Offers repair if it is unreachable or has no
-    /// leader.
+    /// Describes a failure to open a known cluster. Offers to open it anyway if it is unreachable
+    /// or has no leader.
     ///
-    /// @param repair opens the cluster although it does not answer
-    static WizardError ofKnown(Opening.Failed failed, Runnable repair) {
+    /// @param openAnyway opens the cluster although it does not answer
+    static WizardError ofKnown(Opening.Failed failed, Runnable openAnyway) {
         return Troubles.mayNeedRepair(failed.trouble())
-                ? offering(failed, new Remedy(Phrase.of("repair.do"), repair))
+                ? offering(failed, new Remedy(Phrase.of("outage.open"), openAnyway))
                 : of(failed);
     }
 

@@ -341,7 +341,14 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
         if (Logins.hasEnded(failed.trouble()) || Logins.isRejected(failed.trouble())) {
             return ConnectErrors.ofLogin(failed, () -> logIn(connection));
         }
-        return firstPage() instanceof ConnectPage.Reach(var picked) && picked.equals(connection)
+        boolean known =
+                firstPage().equals(new ConnectPage.Reach(connection))
+                        || services.book().connections().contains(connection)
+                        || inputs.offer
+                                .get()
+                                .filter(offer -> offer.connection().equals(connection))
+                                .isPresent();
+        return known
                 ? ConnectErrors.ofKnown(
                         failed, () -> reach(connection, via -> via.openUnanswered(connection)))
                 : ConnectErrors.of(failed);
@@ -365,13 +372,13 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
     }
 
     /// Asks for a name for the opened connection. Finishes at once instead if the connection was
-    /// chosen outside the wizard and opened unchanged.
+    /// chosen outside the wizard and opened unchanged, or if its cluster is down.
     private void opened(ClusterConnection cluster) {
-        if (firstPage() instanceof ConnectPage.Reach(var picked)
-                && picked.equals(cluster.connection())
-                && (!cluster.isAnswered()
-                        || cluster.route().equals(services.connector().route(picked)))) {
-            handOver(new Result(cluster, picked));
+        var connection = cluster.connection();
+        if (!cluster.isAnswered()
+                || (firstPage().equals(new ConnectPage.Reach(connection))
+                        && cluster.route().equals(services.connector().route(connection)))) {
+            handOver(new Result(cluster, connection));
             return;
         }
         inputs.name.set(new ConnectionNames(services.book()).proposed(cluster));

@@ -3,7 +3,6 @@ package dev.pileus.desktop.wizards.connect;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
-import dev.pileus.desktop.cluster.ClusterStatus;
 import dev.pileus.desktop.shell.ClusterEntry;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.WindowNotice;
@@ -313,9 +312,6 @@ public final class Connections {
                 result.cluster(),
                 picker.entry(result.connection()),
                 picker.stockName(result.connection()));
-        if (!result.cluster().isAnswered()) {
-            shell.actions().run(ClusterStatus.REPAIR);
-        }
     }
 
     void refresh() {

@@ -13,6 +13,7 @@ import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.OpeningTexts;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.internal.connections.Troubles;
+import dev.pileus.model.internal.outage.ClusterOutage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.Optional;
@@ -82,7 +83,11 @@ public final class LastCluster {
         tasks.start(
                 "reopen the last cluster",
                 attempt,
-                () -> services.connector().open(connection),
+                () ->
+                        ClusterOutage.openAnyway(
+                                services.connector().open(connection),
+                                services.connector(),
+                                services.book().directory()),
                 opening -> {
                     attempt.close();
                     arrived(opening);

@@ -1,0 +1,148 @@
+package dev.pileus.desktop.repair.outage;
+
+import dev.pileus.desktop.actions.Action;
+import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.cluster.ClusterStatus;
+import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.repair.RepairActions;
+import dev.pileus.desktop.shell.Content;
+import dev.pileus.desktop.shell.Shell;
+import dev.pileus.model.internal.diagnosis.ClusterDiagnosis;
+import dev.pileus.model.internal.diagnosis.DiagnosisService;
+import dev.pileus.model.internal.diagnosis.MemberDiagnosis;
+import dev.pileus.model.internal.diagnosis.evidence.HostReading;
+import dev.pileus.model.internal.diagnosis.repair.WayOut;
+import dev.pileus.model.internal.outage.ClusterOutage;
+import dev.pileus.model.internal.outage.OutageMap;
+import dev.pileus.model.internal.rights.Right;
+import dev.pileus.model.plan.Quorum;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.text.Phrase;
+import java.util.Optional;
+import javafx.beans.value.ObservableValue;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
+
+/// Offers the diagnosis of the cluster and of its members, and proposes the ways out. FX thread
+/// only.
+final class DiagnosisActions implements DiagnosisDialog.Commands {
+    private final ClusterContext context;
+    private final Shell shell;
+    private final DiagnosisSession session;
+    private final ObservableValue<Optional<OutageMap>> outage;
+    private Lifetime planning = new Lifetime();
+
+    DiagnosisActions(
+            ClusterContext context,
+            DiagnosisSession session,
+            ObservableValue<Optional<OutageMap>> outage) {
+        this.context = context;
+        this.shell = context.shell();
+        this.session = session;
+        this.outage = outage;
+    }
+
+    void offer() {
+        context.offer(
+                Action.of(
+                                ClusterStatus.DIAGNOSE,
+                                Phrase.of("outage.diagnose"),
+                                MaterialDesignH.HEART_PULSE,
+                                subject ->
+                                        subject instanceof Entity.Console
+                                                && Quorum.of(context.image()).state()
+                                                        != Quorum.State.STANDALONE,
+                                _ -> open(""))
+                        .needs(Right.NONE));
+        context.offer(
+                Action.of(
+                                ClusterStatus.DIAGNOSE_MEMBER,
+                                Phrase.of("outage.why"),
+                                MaterialDesignH.HEART_PULSE,
+                                subject ->
+                                        subject instanceof Entity.Member
+                                                && mayBeDown(subject.name()),
+                                member -> open(member.name()))
+                        .in(Action.Section.OPEN));
+    }
+
+    private boolean mayBeDown(String name) {
+        return outage.getValue().isPresent()
+                || context.image().member(name).filter(ClusterOutage::isDown).isPresent();
+    }
+
+    /// Asks afresh, except during an outage, when the diagnosis is kept recent anyway.
+    private void open(String member) {
+        if (outage.getValue().isEmpty()) {
+            session.clear();
+            session.askAbout(member);
+        }
+        explain(
+                outage.getValue()
+                        .flatMap(map -> map.diagnosed(member))
+                        .map(MemberDiagnosis::name)
+                        .orElse(member));
+    }
+
+    @Override
+    public void explain(String member) {
+        session.state()
+                .getValue()
+                .diagnosis()
+                .filter(ClusterDiagnosis::complete)
+                .flatMap(known -> known.member(member))
+                .filter(asked -> asked.reading().host().equals(HostReading.UNASKED))
+                .ifPresent(_ -> session.askAbout(member));
+        shell.dialog().set(Optional.of(new DiagnosisDialog(shell, session, member, this)));
+    }
+
+    @Override
+    public void visit(String action) {
+        var origin = shell.dialog().get();
+        var away = context.lifetime().child();
+        var changes =
+                shell.dialog()
+                        .subscribe((before, now) -> {
+                            if (now.isEmpty() || now.equals(origin)) {
+                                away.close();
+                                if (!before.equals(origin)) {
+                                    FxThread.later(() -> returnTo(origin));
+                                }
+                            }
+                        });
+        away.atEnd(changes::unsubscribe);
+        shell.actions().run(action);
+    }
+
+    private void returnTo(Optional<Content> dialog) {
+        if (shell.dialog().get().isEmpty() && !context.lifetime().hasEnded()) {
+            shell.dialog().set(dialog);
+            session.ask();
+        }
+    }
+
+    @Override
+    public void take(WayOut way) {
+        if (context.plans().refuseIfReadOnly()) {
+            return;
+        }
+        var diagnosis = session.state().getValue().diagnosis().orElseThrow();
+        var sources = context.plans().sources();
+        planning.close();
+        planning = context.lifetime().child();
+        planning.atEnd(shell.await(Phrase.of("outage.planning"))::close);
+        context.tasks()
+                .start(
+                        "plan a way out",
+                        planning,
+                        () -> way.plan(DiagnosisService.of(sources), diagnosis),
+                        plan -> {
+                            planning.close();
+                            RepairActions.propose(plan, context);
+                        },
+                        failure -> {
+                            planning.close();
+                            context.report(failure);
+                        });
+    }
+}

@@ -1,0 +1,83 @@
+package dev.pileus.desktop.repair.outage;
+
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.cluster.ClusterStatus;
+import dev.pileus.desktop.cluster.ShownCluster;
+import dev.pileus.desktop.repair.outage.DiagnosisSession.State;
+import dev.pileus.desktop.shell.Content;
+import dev.pileus.desktop.shell.Shell;
+import dev.pileus.desktop.theme.ToneStyle;
+import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.model.connections.OpeningTexts;
+import dev.pileus.model.internal.diagnosis.repair.WayOut;
+import dev.pileus.model.store.Link;
+import dev.pileus.model.text.Messages;
+import java.util.function.Consumer;
+import javafx.beans.value.ObservableValue;
+import javafx.geometry.Insets;
+import javafx.scene.Node;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+
+/// The banner on the map during an outage: the summary, and the recommended way out.
+///
+/// @param take shows the plan of a way out
+record OutageBanner(
+        Shell shell, ShownCluster cluster, ObservableValue<State> state, Consumer<WayOut> take)
+        implements Content {
+    @Override
+    public Node open(Messages messages, Lifetime lifetime) {
+        var headline = Widgets.uncut("");
+        headline.setId("outage-headline");
+        var detail = Widgets.uncut("");
+        var words = new VBox(4, headline, detail);
+        Widgets.stretch(words);
+        var others =
+                Widgets.button(
+                        "outage-others", "", () -> shell.actions().run(ClusterStatus.DIAGNOSE));
+        var main =
+                Widgets.styled(
+                        Widgets.button(
+                                "outage-main",
+                                "",
+                                () -> state.getValue().recommended().ifPresent(take)),
+                        "accent");
+        others.setMinWidth(Region.USE_PREF_SIZE);
+        main.setMinWidth(Region.USE_PREF_SIZE);
+        var banner = Widgets.styled(Widgets.row(10, words, others, main), "verdict");
+        banner.setId("outage-banner");
+        banner.setMinHeight(Region.USE_PREF_SIZE);
+        VBox.setMargin(banner, new Insets(0, 0, 10, 0));
+        lifetime.follow(cluster.outageShown(), shown -> Widgets.show(banner, shown));
+        lifetime.follow(
+                state,
+                now -> {
+                    var way = now.recommended();
+                    ToneStyle.paint(banner, now.summary().tone());
+                    headline.setText(messages.text(now.summary().headline()));
+                    detail.setText(detail(now, messages));
+                    main.setText(way.map(WayOut::title).map(messages::text).orElse(""));
+                    Widgets.show(main, way.isPresent());
+                    others.setText(
+                            messages.text(way.isPresent() ? "outage.others" : "outage.causes"));
+                });
+        return banner;
+    }
+
+    /// Adds the connection's own error, unless the fault of a member explains it.
+    private String detail(State now, Messages messages) {
+        var detail = messages.text(now.summary().detail());
+        boolean explained =
+                now.diagnosis()
+                        .filter(known ->
+                                known.complete()
+                                        && !known.isOutOfReach()
+                                        && !known.faulty().isEmpty())
+                        .isPresent();
+        if (explained || !(cluster.image().get().link() instanceof Link.Interrupted lost)) {
+            return detail;
+        }
+        var name = shell.clusters().openName().orElse("");
+        return (new OpeningTexts(messages).briefly(name, lost.trouble()) + " " + detail).strip();
+    }
+}
