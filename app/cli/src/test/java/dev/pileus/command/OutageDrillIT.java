@@ -110,7 +110,7 @@ class OutageDrillIT {
     private void damagedDatabase() throws Exception {
         whileStopped(
                 c,
-                "find database/global -type f -name '0*-0*' -o -name 'log_*' | xargs -I{} dd if=/dev/urandom of={} bs=64 seek=1 count=4 conv=notrunc");
+                "find database/global -name 'metadata?' -o -name 'log_*' | xargs -I{} dd if=/dev/urandom of={} bs=32 count=1 conv=notrunc");
         var next = drill.expect("srv-c DATABASE_DAMAGED").findValue("next").asString();
 
         assertThat(next).contains("rename", "copy that folder from");

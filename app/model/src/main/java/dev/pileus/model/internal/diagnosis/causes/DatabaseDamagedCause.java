@@ -3,8 +3,10 @@ package dev.pileus.model.internal.diagnosis.causes;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.model.internal.diagnosis.evidence.ClusterEvidence;
 import dev.pileus.model.internal.diagnosis.evidence.DaemonLog;
+import dev.pileus.model.internal.diagnosis.evidence.HostState;
 import dev.pileus.model.internal.diagnosis.evidence.MemberReading;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Tone;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -13,10 +15,11 @@ import java.util.regex.Pattern;
 final class DatabaseDamagedCause implements OutageCause {
     private static final Pattern LOGGED =
             Pattern.compile(
-                    "raft_start.*(corrupt|checksum|load (closed|open) segment|past last snapshot|unexpected|metadata\\d)|disk image is malformed|file is not a database|is damaged|files of the log are lost");
+                    "raft_(start|init).*(corrupt|checksum|load (closed|open) segment|past last snapshot|unexpected|metadata\\d)|disk image is malformed|file is not a database|is damaged|files of the log are lost");
     private static final Pattern OTHER_REASON =
             Pattern.compile(
                     DiskFullCause.LOGGED.pattern() + "|permission denied|read-only|too many open");
+    private static final Pattern NO_LEADER = Pattern.compile("Failed to get leader");
     private static final Pattern LOCAL =
             Pattern.compile("local\\.db|(?i:local|node) (database|schema)|Error creating database");
 
@@ -30,7 +33,20 @@ final class DatabaseDamagedCause implements OutageCause {
         return member.state()
                 .flatMap(state -> state.fatal(LOGGED))
                 .filter(line -> !OTHER_REASON.matcher(line.text()).find())
-                .map(line -> advise(member, cluster, line));
+                .map(line -> advise(member, cluster, line))
+                .or(() -> member.state().flatMap(state -> discarded(member, cluster, state)));
+    }
+
+    /// Incus sets a damaged segment aside and serves requests, but may then stay without a copy and
+    /// a vote.
+    private Optional<OutageFinding> discarded(
+            MemberReading member, ClusterEvidence cluster, HostState state) {
+        var file =
+                state.discardedSegment()
+                        .filter(_ -> member.isUp())
+                        .map(name -> Phrase.of("diagnosis.evidence.discarded", name));
+        return file.flatMap(_ -> state.log().newest(NO_LEADER))
+                .map(line -> advise(member, cluster, line).and(file).withTone(Tone.CAUTION));
     }
 
     private OutageFinding advise(

@@ -135,10 +135,10 @@ public final class EvidenceRun {
 
     /// Returns the hosts that are likely to answer first, so that silent ones do not hold them up.
     private List<MemberReading> hostsToRead() {
-        boolean allUp = votersFirst(reading -> !reading.isUp()).findAny().isEmpty();
+
         return Stream.of(
                         votersFirst(reading -> wanted.test(reading.name())),
-                        votersFirst(MemberReading::isUp).limit(allUp ? 0 : WITNESSES),
+                        votersFirst(MemberReading::isUp).limit(WITNESSES),
                         votersFirst(reading -> !reading.isUp() && reading.listens())
                                 .limit(MOST_LISTENING),
                         votersFirst(reading -> !reading.listens())

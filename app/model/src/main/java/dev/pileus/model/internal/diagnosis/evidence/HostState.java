@@ -148,6 +148,11 @@ public final class HostState implements HostReading {
         return number("size").map(kibibytes -> kibibytes * 1024);
     }
 
+    /// Returns a damaged file of the Raft log that the daemon has set aside in the last week.
+    public Optional<String> discardedSegment() {
+        return all("discarded").stream().findFirst();
+    }
+
     /// Returns whether statements wait in `patch.global.sql` for the daemon's next start.
     public boolean hasPatch() {
         return values.containsKey("patch");
