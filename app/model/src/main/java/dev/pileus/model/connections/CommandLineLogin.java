@@ -2,6 +2,7 @@ package dev.pileus.model.connections;
 
 import dev.pileus.api.internal.TextEncoding;
 import dev.pileus.base.internal.LimitedInput;
+import dev.pileus.model.internal.calls.Reads;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.IdentityException;
 import java.io.IOException;
@@ -78,6 +79,8 @@ public final class CommandLineLogin {
                         .orElse(connection);
         var opening = connector.openWithToken(vouched, token);
         if (opening instanceof Opening.Opened(var cluster)) {
+            // Lets the connection learn all addresses, which it needs once this member is down.
+            Reads.attempt(cluster.api().members()::list);
             try {
                 book.remember(cluster);
             } catch (IOException unwritable) {
