@@ -111,15 +111,24 @@ class OutageDrillIT {
         whileStopped(
                 c,
                 "find database/global -name 'metadata?' -o -name 'log_*' | xargs -I{} dd if=/dev/urandom of={} bs=32 count=1 conv=notrunc");
-        var next = drill.expect("srv-c DATABASE_DAMAGED").findValue("next").asString();
+        drill.expect("srv-c DATABASE_DAMAGED");
 
-        assertThat(next).contains("rename", "copy that folder from");
-        var copy = shell(next.contains("from srv-a") ? a : b, "tar -cz database/global | base64");
-        c.command(
-                        "sh",
-                        "-ec",
-                        "cd $0; mv database/global database/global.damaged; base64 -d | tar -xz",
-                        daemon.directory())
+        var next =
+                drill.poll(answer -> answer.toString().contains("have a whole copy"))
+                        .at("/members/2/causes/0/next")
+                        .asString();
+        boolean onlyLog = next.contains("copy only raft");
+        var copy =
+                shell(
+                        next.contains("from srv-a") ? a : b,
+                        "tar -cz database/global%s | base64".formatted(onlyLog ? "/raft" : ""));
+        shell(
+                c,
+                "systemctl stop %s; mv database/%s /root"
+                        .formatted(
+                                daemon.unit(),
+                                onlyLog ? "global/live database/global/raft" : "global"));
+        c.command("sh", "-ec", "cd $0; base64 -d | tar -xz", daemon.directory())
                 .reading(copy)
                 .output();
         restart(c);
@@ -129,10 +138,7 @@ class OutageDrillIT {
     /// The log of srv-c still has the error of the damaged database.
     private void stoppedDaemonAndDeadHost() throws Exception {
         b.powerOff();
-        shell(
-                c,
-                "systemctl stop --no-block %1$s; systemctl kill --kill-who=main --signal=KILL %1$s || true"
-                        .formatted(daemon.unit()));
+        kill(c);
         var answer = drill.expect("srv-b HOST_UNREACHABLE", "srv-c DAEMON_STOPPED");
         assertThat(answer.path("summary").asString())
                 .contains("needs 2 of 3 voters", "Start with srv-c");
@@ -173,14 +179,23 @@ class OutageDrillIT {
         c.write(daemon.directory() + "/server.crt", other.certificate());
         c.write(daemon.directory() + "/server.key", other.key());
         whileStopped(c, "true");
-        var command = drill.expect("srv-c NOT_TRUSTED").findValue("command").asString();
+        var first = drill.expect("srv-c NOT_TRUSTED");
 
-        drill.poll(answer -> answer.at("/members/0/up").asBoolean(false));
+        if (first.findValue("next").asString().startsWith("Stop the daemon on srv-c")) {
+            kill(c);
+            drill.poll(
+                    _ -> a.incus("cluster", "show", "srv-c").output().contains("status: Offline"));
+        }
+        var command =
+                drill.poll(answer -> answer.toString().contains("query -X POST"))
+                        .at("/members/2/causes/0/command")
+                        .asString();
         shell(a, "export INCUS_DIR=$PWD; " + command);
         drill.finish();
     }
 
     private void expiredCertificate() throws Exception {
+        shell(a, "cp -L cluster.crt cluster.key /root");
         var expired =
                 writeCertificate(hosts.servers(), Instant.now().minus(Duration.ofDays(11 * 365)));
         var book = ConnectionBook.in(home);
@@ -201,8 +216,21 @@ class OutageDrillIT {
                 "srv-b CERTIFICATE_EXPIRED",
                 "srv-c CERTIFICATE_EXPIRED");
 
-        drill.poll(answer -> !answer.path("ways_out").isEmpty());
-        drill.take(WayOut.Kind.CERTIFICATE);
+        if (daemon == BareDaemon.LXD) {
+            drill.poll(answer -> !answer.path("ways_out").isEmpty());
+            drill.take(WayOut.Kind.CERTIFICATE);
+        } else {
+            // These go on with an expired certificate, so the advice is to replace it through the
+            // API.
+            assertThat(
+                            drill.poll(answer -> answer.path("status").asInt() == 1)
+                                    .findValue("next")
+                                    .asString())
+                    .contains("Replace the cluster certificate");
+            a.incus("cluster", "update-certificate", "/root/cluster.crt", "/root/cluster.key")
+                    .output();
+            book.save(saved);
+        }
         drill.finish();
     }
 
@@ -266,6 +294,13 @@ class OutageDrillIT {
     private void whileStopped(BareHost host, String script) {
         shell(host, "systemctl stop " + daemon.unit() + "\n" + script);
         restart(host);
+    }
+
+    private void kill(BareHost host) {
+        shell(
+                host,
+                "systemctl stop --no-block %1$s; systemctl kill --kill-who=main --signal=KILL %1$s || true"
+                        .formatted(daemon.unit()));
     }
 
     private void restart(BareHost host) {

@@ -24,7 +24,7 @@ final class CertificateExpiredCause implements OutageCause {
             return Optional.empty();
         }
         var error =
-                cluster.withHost().stream()
+                cluster.witnesses().stream()
                         .flatMap(other -> logged(other).stream())
                         .findFirst()
                         .or(() ->

@@ -42,7 +42,7 @@ final class CutOffCause implements OutageCause {
                                     EvidenceTexts.names(outward.stream()))));
         }
         var inward =
-                cluster.withHost().stream()
+                cluster.witnesses().stream()
                         .filter(other -> other.dial(member).isPresent())
                         .toList();
         return inward.isEmpty() || inward.stream().anyMatch(other -> reaches(other, member))

@@ -15,13 +15,14 @@ import java.util.regex.Pattern;
 final class DatabaseDamagedCause implements OutageCause {
     private static final Pattern LOGGED =
             Pattern.compile(
-                    "raft_(start|init).*(corrupt|checksum|load (closed|open) segment|past last snapshot|unexpected|metadata\\d)|disk image is malformed|file is not a database|is damaged|files of the log are lost");
+                    "raft_(start|init).*(corrupt|checksum|load (closed|open) segment|past last snapshot|unexpected|metadata\\d)|disk image is malformed|file is not a database|is (damaged|corrupted)|Log entry corrupted|files of the log are lost");
     private static final Pattern OTHER_REASON =
             Pattern.compile(
                     DiskFullCause.LOGGED.pattern() + "|permission denied|read-only|too many open");
     private static final Pattern NO_LEADER = Pattern.compile("Failed to get leader");
     private static final Pattern LOCAL =
-            Pattern.compile("local\\.db|(?i:local|node) (database|schema)|Error creating database");
+            Pattern.compile(
+                    "local\\.db|(?i:local|node) (database|schema)|Error creating database|/identity ");
 
     @Override
     public String code() {
@@ -56,17 +57,17 @@ final class DatabaseDamagedCause implements OutageCause {
         if (LOCAL.matcher(line.text()).find()) {
             return finding.withNext(Phrase.of("diagnosis.damaged.local", member.name(), folder));
         }
+        var advice =
+                member.state().orElseThrow().hasReplicaIdentity()
+                        ? "diagnosis.damaged.log"
+                        : "diagnosis.damaged.copy";
         var leader =
                 cluster.roster().listed().values().stream()
                         .filter(ClusterMember::isLeader)
                         .findFirst();
         return leader.map(donor ->
                         finding.withNext(
-                                Phrase.of(
-                                        "diagnosis.damaged.copy",
-                                        member.name(),
-                                        folder,
-                                        donor.serverName())))
+                                Phrase.of(advice, member.name(), folder, donor.serverName())))
                 .orElse(finding);
     }
 }

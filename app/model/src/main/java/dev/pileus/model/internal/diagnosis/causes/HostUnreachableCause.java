@@ -18,7 +18,7 @@ final class HostUnreachableCause implements OutageCause {
     @Override
     public Optional<OutageFinding> find(MemberReading member, ClusterEvidence cluster) {
         var dials =
-                cluster.withHost().stream().flatMap(other -> other.dial(member).stream()).toList();
+                cluster.witnesses().stream().flatMap(other -> other.dial(member).stream()).toList();
         boolean silentHere =
                 member.port().state() == PortReading.State.SILENT && cluster.reachesMembers();
         if (member.responds()
@@ -26,7 +26,8 @@ final class HostUnreachableCause implements OutageCause {
                 || (!silentHere && dials.isEmpty())) {
             return Optional.empty();
         }
-        var witnesses = cluster.withHost().stream().filter(other -> other.dial(member).isPresent());
+        var witnesses =
+                cluster.witnesses().stream().filter(other -> other.dial(member).isPresent());
         return Optional.of(
                 found(member, EvidenceTexts.port(member))
                         .and(Optional.of(EvidenceTexts.host(member)))

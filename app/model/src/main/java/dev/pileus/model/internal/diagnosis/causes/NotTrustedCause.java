@@ -1,6 +1,7 @@
 package dev.pileus.model.internal.diagnosis.causes;
 
 import dev.pileus.api.Json;
+import dev.pileus.api.MemberStatus;
 import dev.pileus.base.internal.ShellWords;
 import dev.pileus.model.internal.diagnosis.evidence.ClusterEvidence;
 import dev.pileus.model.internal.diagnosis.evidence.HostState;
@@ -35,7 +36,7 @@ final class NotTrustedCause implements OutageCause {
         }
         var rejection = Pattern.compile("Invalid client certificate.*" + fingerprint.hex());
         var logged =
-                cluster.withHost().stream()
+                cluster.witnesses().stream()
                         .flatMap(other ->
                                 other
                                         .state()
@@ -48,11 +49,22 @@ final class NotTrustedCause implements OutageCause {
         if (trusted.isEmpty()) {
             return logged.map(evidence -> found(member, evidence));
         }
-        return Optional.of(
+        var finding =
                 found(member, Phrase.of("diagnosis.evidence.untrusted", fingerprint.shortForm()))
-                        .and(logged)
-                        .withNext(Phrase.of("diagnosis.untrusted.add", member.name()))
-                        .withCommand(command(member, certificate)));
+                        .and(logged);
+        // Incus stores the certificate but does not load it if a member that it counts as online
+        // refuses the news.
+        boolean refusesNews =
+                !member.isUp()
+                        && member.listed()
+                                .filter(entry -> entry.condition() == MemberStatus.OFFLINE)
+                                .isEmpty()
+                        && !member.state().orElseThrow().isStopped();
+        return Optional.of(
+                refusesNews
+                        ? finding.withNext(Phrase.of("diagnosis.untrusted.stop", member.name()))
+                        : finding.withNext(Phrase.of("diagnosis.untrusted.add", member.name()))
+                                .withCommand(command(member, certificate)));
     }
 
     /// Returns a plain request, since the stock clients add only the certificates of clients.

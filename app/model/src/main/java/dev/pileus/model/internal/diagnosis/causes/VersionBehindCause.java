@@ -41,7 +41,7 @@ final class VersionBehindCause implements OutageCause {
                 .or(() ->
                         member.version()
                                 .filter(_ ->
-                                        cluster.withHost().stream()
+                                        cluster.witnesses().stream()
                                                 .anyMatch(AwaitsUpdateCause::waits))
                                 .map(version -> Phrase.of("diagnosis.evidence.serves", version)))
                 .map(evidence -> found(member, evidence));

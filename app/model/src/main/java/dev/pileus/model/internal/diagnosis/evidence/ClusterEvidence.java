@@ -10,10 +10,13 @@ import java.util.Optional;
 
 /// The readings of all members at one moment, and what follows from comparing them. Immutable.
 public final class ClusterEvidence {
+    /// Each member is compared with this many hosts, since all pairs of 1,000 would take minutes.
+    private static final int MOST_WITNESSES = 24;
+
     private final Roster roster;
     private final List<MemberReading> members;
     private final Instant at;
-    private final List<MemberReading> withHost;
+    private final List<MemberReading> witnesses;
     private final List<MemberReading> voters;
     private final boolean reachesMembers;
     private final Optional<X509Certificate> certificate;
@@ -26,7 +29,12 @@ public final class ClusterEvidence {
         this.roster = roster;
         this.members = List.copyOf(members);
         this.at = at;
-        withHost = members.stream().filter(member -> member.state().isPresent()).toList();
+        witnesses =
+                members.stream()
+                        .filter(member -> member.state().isPresent())
+                        .sorted(Comparator.comparing(member -> !member.listens()))
+                        .limit(MOST_WITNESSES)
+                        .toList();
         voters = members.stream().filter(member -> member.member().isVoter()).toList();
         reachesMembers = members.stream().anyMatch(member -> member.port().responds());
         certificate = chooseCertificate(members, pin, at);
@@ -68,9 +76,9 @@ public final class ClusterEvidence {
         return at;
     }
 
-    /// Returns the members whose hosts were read.
-    public List<MemberReading> withHost() {
-        return withHost;
+    /// Returns some members whose hosts were read, those with a listening daemon first.
+    public List<MemberReading> witnesses() {
+        return witnesses;
     }
 
     public List<MemberReading> voters() {

@@ -153,6 +153,12 @@ public final class HostState implements HostReading {
         return all("discarded").stream().findFirst();
     }
 
+    /// Returns whether the copy of the cluster's database holds the member's identity, as our
+    /// engine's does.
+    public boolean hasReplicaIdentity() {
+        return values.containsKey("identity");
+    }
+
     /// Returns whether statements wait in `patch.global.sql` for the daemon's next start.
     public boolean hasPatch() {
         return values.containsKey("patch");

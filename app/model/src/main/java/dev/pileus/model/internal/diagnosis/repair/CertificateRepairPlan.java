@@ -123,7 +123,7 @@ record CertificateRepairPlan(HostRepairSteps shared, Optional<ClientIdentity> fr
     }
 
     private Optional<MemberReading> donor() {
-        return evidence().withHost().stream()
+        return evidence().members().stream()
                 .filter(member ->
                         member.state()
                                 .flatMap(HostState::clusterCertificate)
