@@ -159,8 +159,13 @@ final class RunStore {
                         .times(LOCK_ATTEMPTS)
                         .poll(this::tryLock, Optional::isPresent)
                         .orElseThrow(() -> refused(Phrase.of("rollingrun.refused.locked")));
-        alias.filter(file -> !aliased(file).equals(Optional.of(cluster))).ifPresent(this::remember);
+        rememberKey();
         return lock;
+    }
+
+    /// Records the key under the connection's address, for when the cluster cannot tell it.
+    void rememberKey() {
+        alias.filter(file -> !aliased(file).equals(Optional.of(cluster))).ifPresent(this::remember);
     }
 
     private void remember(Path file) {

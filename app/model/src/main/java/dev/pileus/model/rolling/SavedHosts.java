@@ -62,6 +62,9 @@ record SavedHosts(ClusterConnection connection, RunStore store, InstantSource ti
     @Override
     public void save(HostSettings settings) {
         file().write(settings);
+        if (connection.isAnswered() && connection.connection().pin().isEmpty()) {
+            store.rememberKey();
+        }
     }
 
     @Override
