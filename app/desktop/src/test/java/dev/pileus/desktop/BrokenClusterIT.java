@@ -1,11 +1,19 @@
 package dev.pileus.desktop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.MemberStatus;
+import dev.pileus.client.Endpoint;
 import dev.pileus.client.remotes.FoundRemotes;
 import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.wizards.connect.ConnectServices;
+import dev.pileus.model.connections.IdentityChoice;
+import dev.pileus.model.connections.Opening;
+import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.plan.Quorum;
+import dev.pileus.model.rolling.RollingRunner;
 import dev.pileus.model.text.Language;
 import dev.pileus.testkit.BareDaemon;
 import dev.pileus.testkit.InIsolatedNetwork;
@@ -18,8 +26,10 @@ import dev.pileus.testkit.SeparateHosts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import javafx.scene.control.ListView;
 import org.junit.jupiter.api.Test;
@@ -48,6 +58,10 @@ class BrokenClusterIT {
             recordAndBackUp(first.incus("config", "trust", "add", "console").output(), 3);
             hosts.host("srv-c").run("systemctl", "stop", BareDaemon.INCUS.unit());
             hosts.host("srv-b").powerOff();
+            await("the leader steps down")
+                    .atMost(PATIENCE)
+                    .untilAsserted(
+                            () -> assertThatThrownBy(first.incus("cluster", "list")::output));
 
             try (var window = reopen()) {
                 window.awaitSaid("srv-b, srv-c are down");
@@ -91,6 +105,7 @@ class BrokenClusterIT {
     void opensWithoutAQuorumOnOurEngine(@OwnCluster PileusCluster cluster) throws Exception {
         cluster.client("init", RealCluster.IMAGE, "db", "--target=m2");
         recordAndBackUp(cluster.client("config", "trust", "add", "console"), 1);
+        findsTheHostAccessOfASocketUnanswered(cluster.socket("m1"));
         cluster.killDaemon("m2");
         cluster.killDaemon("m3");
 
@@ -99,9 +114,38 @@ class BrokenClusterIT {
             window.awaitSaid("was stopped · backup");
             window.photograph("broken-engine");
             showsRecords(window, "m2, m3");
+        }
 
+        cluster.killDaemon("m1");
+        try (var window = reopen()) {
+            window.awaitSaid("m1, m2, m3 are down");
+            window.awaitSaid("was stopped · backup");
+            showsRecords(window, "m1, m2, m3");
+
+            cluster.launchDaemon("m1");
             cluster.startDaemon("m2");
             awaitLiveMap(window);
+        }
+    }
+
+    private void findsTheHostAccessOfASocketUnanswered(Path socket) throws IOException {
+        var home = settings.resolve("other");
+        var clock = Clock.systemUTC();
+        var connector = ConnectServices.in(home, clock).connector();
+        var saved =
+                new SavedConnection(
+                        "socket",
+                        List.of(new Endpoint.Unix(socket)),
+                        Optional.empty(),
+                        new IdentityChoice.Own(),
+                        "");
+        try (var answered = ((Opening.Opened) connector.open(saved)).cluster();
+                var unanswered = ((Opening.Opened) connector.openUnanswered(saved)).cluster()) {
+            var hosts = RollingRunner.hosts(answered, home, clock);
+            hosts.save(hosts.settings());
+
+            assertThat(RollingRunner.hosts(unanswered, home, clock).saved())
+                    .contains(hosts.settings());
         }
     }
 

@@ -81,8 +81,8 @@ final class InstanceRow extends Pane {
     protected void layoutChildren() {
         double middle = getHeight() / 2;
         dot.resizeRelocate(9, middle - 5, 10, 10);
-        double memoryLeft = getWidth() - GAP - memory.prefWidth(-1);
-        CardList.place(memory, memoryLeft, middle, getWidth());
+        double memoryLeft = Math.max(RULE_LEFT, getWidth() - GAP - memory.prefWidth(-1));
+        CardList.place(memory, memoryLeft, middle, getWidth() - memoryLeft);
         double noteLeft =
                 Math.min(memoryLeft, getWidth() - Math.clamp(getWidth() * 0.46, 156, 230));
         CardList.place(note, noteLeft, middle, memoryLeft - noteLeft - 4);

@@ -69,7 +69,9 @@ final class BackupListPage {
                         () -> ownFolder().ifPresent(browser::list));
         VBox.setVgrow(invitation, Priority.ALWAYS);
         shown.follow(
-                context.cluster().image().map(ClusterOutage::isShownBy),
+                context.cluster()
+                        .image()
+                        .map(image -> ClusterOutage.isShownBy(image, context.connection())),
                 down -> invitation.getChildren().setAll(down ? folderQuestion() : invitation()));
         copies = new CopiesTable(actions, messages, shown);
         test = button("backups-test", "backups.do.test");

@@ -95,7 +95,7 @@ record DiagnosisDialog(Shell shell, DiagnosisSession session, String member, Com
                                 () -> commands.visit("services.hosts")),
                         Widgets.button(
                                 "diagnosis-report",
-                                messages.text("outage.report"),
+                                messages.text("report.action"),
                                 () -> commands.visit("cluster.report")),
                         Widgets.button(
                                 "diagnosis-again", messages.text("outage.again"), session::ask),

@@ -15,7 +15,6 @@ import dev.pileus.model.internal.outage.RecordedMap;
 import dev.pileus.model.internal.state.OutageFacts;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Link;
 import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.store.internal.ObservationSink;
 import java.util.Map;
@@ -82,7 +81,10 @@ public final class OutageWiring {
     public void watch() {
         var images = context.cluster().image();
         context.lifetime().follow(images, this::remember);
-        context.lifetime().follow(images.map(this::isDown), this::changed);
+        context.lifetime()
+                .follow(
+                        images.map(image -> ClusterOutage.isShownBy(image, context.connection())),
+                        this::changed);
         if (!context.connection().isAnswered()) {
             context.shell().views().show(View.Place.MAP);
         }
@@ -93,13 +95,6 @@ public final class OutageWiring {
         if (map.outage().get().isPresent()) {
             session.ask();
         }
-    }
-
-    /// Does not wait for a second timeout of a cluster that has just failed to answer.
-    private boolean isDown(ClusterImage image) {
-        return image.link() instanceof Link.Connecting
-                ? !context.connection().isAnswered()
-                : ClusterOutage.isShownBy(image);
     }
 
     private void remember(ClusterImage image) {

@@ -1,6 +1,7 @@
 package dev.pileus.model.internal.outage;
 
 import dev.pileus.api.MemberStatus;
+import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.history.HistoryFolder;
@@ -30,6 +31,13 @@ public final class ClusterOutage {
         return image.link() instanceof Link.Interrupted lost
                 ? Troubles.mayNeedRepair(lost.trouble())
                 : Quorum.of(image).state() == Quorum.State.LOST;
+    }
+
+    /// Does the same without waiting for a second timeout of a cluster that was opened unanswered.
+    public static boolean isShownBy(ClusterImage image, ClusterConnection connection) {
+        return image.link() instanceof Link.Connecting
+                ? !connection.isAnswered()
+                : isShownBy(image);
     }
 
     private static boolean isExpected(OwnWork work) {

@@ -51,7 +51,7 @@ public final class BackupWatch implements AutoCloseable {
         var now = image;
         if (now.isRead()) {
             publish(journals.of(connection.current(), now));
-        } else if (now.link() instanceof Link.Interrupted) {
+        } else if (now.link() instanceof Link.Interrupted || !connection.isAnswered()) {
             journals.find(connection.current()).or(this::underAddress).ifPresent(this::publish);
         }
     }
