@@ -40,7 +40,7 @@ final class CommandLineOptions {
               -h, --help          Print this text, and exit.
               -V, --version       Print the version, and exit.
 
-            Without a window: pileus check | plan | apply | maintain | backup | history | login | logout | completion\
+            Without a window: pileus check | diagnose | plan | apply | maintain | backup | history | login | logout | completion\
             """;
 
     private static final String NO_ENGINE =
