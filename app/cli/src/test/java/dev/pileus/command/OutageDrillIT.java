@@ -250,6 +250,11 @@ class OutageDrillIT {
                 c,
                 "mount -t tmpfs -o size=250m small /mnt; cp -a database /mnt; mount --bind /mnt/database database; cat /dev/zero > /mnt/filler || true");
         drill.expect("srv-c DISK_FULL");
+        drill.diagnose("--report=" + home.resolve("report.txt"));
+        assertThat(home.resolve("report.txt"))
+                .content()
+                .contains("srv-c", "voter", "Its disk is full")
+                .doesNotContain(shell(c, "sed -n 2p cluster.key"));
 
         shell(c, "rm /mnt/filler");
         drill.finish();

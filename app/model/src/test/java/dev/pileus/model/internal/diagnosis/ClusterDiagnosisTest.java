@@ -70,6 +70,18 @@ class ClusterDiagnosisTest {
     }
 
     @Test
+    void quotesNoSecretOfTheLog() {
+        scene.m3.stopped().logged("now", 5, "Error: Bad value core.trust_password=hunter2");
+
+        assertThat(third().findings().getFirst().evidence())
+                .map(ENGLISH::text)
+                .last()
+                .asString()
+                .endsWith("core.trust_password …");
+        assertThat(third().log(1).getFirst().text()).endsWith("core.trust_password …");
+    }
+
+    @Test
     void blamesNoWaitThatHasEnded() {
         scene.m3.port(State.ANSWERS).running().logged("now", 3600, WAITS);
 

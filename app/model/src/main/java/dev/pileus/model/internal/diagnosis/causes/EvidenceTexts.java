@@ -6,6 +6,7 @@ import dev.pileus.model.internal.diagnosis.evidence.DaemonUnit;
 import dev.pileus.model.internal.diagnosis.evidence.HostReading;
 import dev.pileus.model.internal.diagnosis.evidence.HostState;
 import dev.pileus.model.internal.diagnosis.evidence.MemberReading;
+import dev.pileus.model.internal.text.LogFilter;
 import dev.pileus.model.text.Phrase;
 import java.util.stream.Stream;
 
@@ -31,7 +32,10 @@ public final class EvidenceTexts {
 
     static Phrase logged(MemberReading member, DaemonLog.Entry line) {
         return Phrase.of(
-                "diagnosis.evidence.logged", member.name(), line.at().orElseThrow(), line.text());
+                "diagnosis.evidence.logged",
+                member.name(),
+                line.at().orElseThrow(),
+                LogFilter.text(line.text()));
     }
 
     static Phrase said(String words) {

@@ -1,6 +1,7 @@
 package dev.pileus.model.internal.diagnosis.evidence;
 
 import dev.pileus.api.Json;
+import dev.pileus.model.internal.text.LogFilter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -8,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import tools.jackson.core.JacksonException;
 
 /// The end of a daemon's log, oldest line first. A log outlives its causes, so only the lines of
@@ -86,7 +88,7 @@ public record DaemonLog(List<Entry> entries, Instant readAt) {
 
     /// Returns the newest matching line, if nothing has been logged since the seconds around it.
     public Optional<Entry> closing(Pattern pattern) {
-        return last(1).stream()
+        return entries.reversed().stream()
                 .findFirst()
                 .flatMap(Entry::at)
                 .flatMap(end -> since(end.minus(LAST_WORDS), pattern));
@@ -99,8 +101,14 @@ public record DaemonLog(List<Entry> entries, Instant readAt) {
                 .findFirst();
     }
 
-    /// Returns the last lines, of whichever start.
+    /// Returns the last lines, of whichever start, without their secrets.
     public List<Entry> last(int count) {
-        return entries.subList(Math.max(0, entries.size() - count), entries.size());
+        // The line before them can announce a secret.
+        var tail = entries.subList(Math.max(0, entries.size() - count - 1), entries.size());
+        var texts = LogFilter.lines(tail.stream().map(Entry::text).toList());
+        return IntStream.range(Math.max(0, tail.size() - count), tail.size())
+                .mapToObj(index ->
+                        new Entry(tail.get(index).at, texts.get(index), tail.get(index).current))
+                .toList();
     }
 }
