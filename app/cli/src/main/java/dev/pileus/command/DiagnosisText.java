@@ -69,7 +69,9 @@ record DiagnosisText(Invocation invocation) {
             invocation.println("  " + text(Phrase.of("diagnosis.cli.next", finding.next())));
             finding.command().lines().forEach(line -> invocation.println("    " + line));
         }
-        if (member.has(OutageCauses.UNKNOWN) && !member.log(LOG_LINES).isEmpty()) {
+        boolean unexplained =
+                member.has(OutageCauses.UNKNOWN) || member.has(OutageCauses.DAEMON_STOPPED);
+        if (unexplained && !member.log(LOG_LINES).isEmpty()) {
             invocation.println("  " + text(Phrase.of("diagnosis.cli.log")));
             for (var entry : member.log(LOG_LINES)) {
                 invocation.println(

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -74,6 +75,7 @@ class OutageDrillIT {
     @Test
     @InIsolatedNetwork
     @RealPreviousRelease
+    @ExtendWith(BareDaemon.OlderEngine.class)
     void updateOfPileus() throws Exception {
         update(BareDaemon.ENGINE);
     }
@@ -108,9 +110,18 @@ class OutageDrillIT {
     }
 
     private void damagedDatabase() throws Exception {
+        // Incus and LXD set most damaged segments aside, and LXD 5.0 crashes on damaged metadata
+        // without saying why.
+        var files =
+                switch (daemon) {
+                    case INCUS -> "metadata?";
+                    case LXD -> "0*-0*";
+                    case ENGINE -> "log_*";
+                };
         whileStopped(
                 c,
-                "find database/global -name 'metadata?' -o -name 'log_*' | xargs -I{} dd if=/dev/urandom of={} bs=32 count=1 conv=notrunc");
+                "find database/global -name '%s' | xargs -I{} dd if=/dev/urandom of={} bs=16 seek=%d count=2 conv=notrunc"
+                        .formatted(files, daemon == BareDaemon.LXD ? 1 : 0));
         drill.expect("srv-c DATABASE_DAMAGED");
 
         var next =

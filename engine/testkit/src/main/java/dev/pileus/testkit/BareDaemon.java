@@ -5,6 +5,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
 
 /// The daemons that a [BareHost] can run, each as a systemd unit with the name and paths that its
 /// installation package uses.
@@ -106,6 +108,15 @@ public enum BareDaemon {
                     case LXD -> throw new IllegalArgumentException("There is only one LXD");
                 };
         override(host, "older", "Type=simple\nExecStart=\nExecStart=" + command);
+    }
+
+    /// Builds the older engine before a test leaves for its isolated network, where Maven can fetch
+    /// nothing.
+    public static final class OlderEngine implements BeforeEachCallback {
+        @Override
+        public void beforeEach(ExtensionContext context) {
+            PreviousRelease.OLDER_SCHEMA.launcher();
+        }
     }
 
     /// Installs the current version on a host, without restarting the daemon.

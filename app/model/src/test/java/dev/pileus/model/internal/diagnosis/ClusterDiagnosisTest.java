@@ -92,7 +92,7 @@ class ClusterDiagnosisTest {
     void readsTheLastFailureOfADaemonThatKeepsRestarting() {
         scene.m3
                 .port(State.CLOSED)
-                .host("unit ActiveState=activating", "unit MainPID=9", "unit NRestarts=23")
+                .host("unit ActiveState=active", "unit MainPID=9", "unit NRestarts=23")
                 .logged("earlier", 3, DAMAGED);
 
         assertThat(scene.causes()).containsExactly("m3 DATABASE_DAMAGED");

@@ -31,8 +31,7 @@ final class DatabaseDamagedCause implements OutageCause {
 
     @Override
     public Optional<OutageFinding> find(MemberReading member, ClusterEvidence cluster) {
-        return member.state()
-                .flatMap(state -> state.fatal(LOGGED))
+        return member.fatal(LOGGED)
                 .filter(line -> !OTHER_REASON.matcher(line.text()).find())
                 .map(line -> advise(member, cluster, line))
                 .or(() -> member.state().flatMap(state -> discarded(member, cluster, state)));

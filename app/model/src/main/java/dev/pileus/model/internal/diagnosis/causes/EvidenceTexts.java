@@ -24,7 +24,7 @@ public final class EvidenceTexts {
         return switch (member.host()) {
             case HostReading.Unread unread -> unread.reason();
             case HostState state when state.isStopped() -> Phrase.of("diagnosis.evidence.stopped");
-            case HostState state when state.unit().filter(DaemonUnit::isRetrying).isPresent() ->
+            case HostState state when state.unit().filter(DaemonUnit::followsFailure).isPresent() ->
                     Phrase.of("diagnosis.evidence.retrying");
             case HostState _ -> Phrase.of("diagnosis.evidence.running");
         };

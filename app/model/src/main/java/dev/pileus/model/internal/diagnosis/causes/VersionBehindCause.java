@@ -20,8 +20,7 @@ final class VersionBehindCause implements OutageCause {
 
     @Override
     public Optional<OutageFinding> find(MemberReading member, ClusterEvidence cluster) {
-        return member.state()
-                .flatMap(state -> state.fatal(LOGGED))
+        return member.fatal(LOGGED)
                 .map(line -> EvidenceTexts.logged(member, line))
                 .or(() ->
                         Optional.of(member.port().words())

@@ -49,7 +49,7 @@ public record DaemonLog(List<Entry> entries, Instant readAt) {
                 var start = fields.path("_SYSTEMD_INVOCATION_ID").asString("");
                 boolean current =
                         (!start.isEmpty() && start.equals(unit.invocation()))
-                                || (unit.isRetrying() && at.isAfter(now.minus(RESTART)));
+                                || (unit.followsFailure() && at.isAfter(now.minus(RESTART)));
                 entries.add(
                         new Entry(
                                 Optional.of(at),

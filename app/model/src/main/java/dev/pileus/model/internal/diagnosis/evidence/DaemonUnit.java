@@ -13,8 +13,15 @@ import java.util.Optional;
 ///   ten minutes after a failed start, without one
 /// @param invocation the ID of the latest start; empty if there was none since the boot
 /// @param restarted whether systemd has made that start by itself, after a failure
+/// @param exitStatus the exit code or signal of its main process; `0` if it runs, or has ended in
+///   order
 public record DaemonUnit(
-        String name, String state, boolean hasProcess, String invocation, boolean restarted) {
+        String name,
+        String state,
+        boolean hasProcess,
+        String invocation,
+        boolean restarted,
+        String exitStatus) {
     /// The units that stop the instances when their host goes down, and that stop with the daemon's
     /// socket.
     private static final Map<String, String> COMPANIONS =
@@ -39,12 +46,13 @@ public record DaemonUnit(
                                 values.get("ActiveState") + "/" + values.get("SubState"),
                                 !values.getOrDefault("MainPID", "0").equals("0"),
                                 values.getOrDefault("InvocationID", ""),
-                                !values.getOrDefault("NRestarts", "0").equals("0")));
+                                !values.getOrDefault("NRestarts", "0").equals("0"),
+                                values.getOrDefault("ExecMainStatus", "0")));
     }
 
-    /// Returns whether systemd is starting the daemon again after a failure.
-    public boolean isRetrying() {
-        return state.endsWith("/auto-restart") || (restarted && state.startsWith("activating/"));
+    /// Returns whether systemd has started the daemon again after a failure, or is about to.
+    public boolean followsFailure() {
+        return restarted || state.endsWith("/auto-restart");
     }
 
     public boolean isSnap() {

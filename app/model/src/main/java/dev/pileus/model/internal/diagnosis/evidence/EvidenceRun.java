@@ -3,6 +3,7 @@ package dev.pileus.model.internal.diagnosis.evidence;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.base.internal.Deadline;
 import dev.pileus.client.HostAddress;
+import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
 import dev.pileus.model.store.ParallelReads;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -99,8 +100,14 @@ public final class EvidenceRun {
 
     private void gather(Roster known) {
         try {
-            adopt(source.roster(known));
-            ParallelReads.forEach(votersFirst(_ -> true).toList(), AT_ONCE, this::ask);
+            var listed = askAll(known);
+            long voters = listed.members().stream().filter(DatabaseMember::isVoter).count();
+            // A leader goes on listing the members for a moment after it has lost its majority.
+            if (listed.hasLeader()
+                    && votersFirst(reading -> reading.isUp() && reading.member().isVoter()).count()
+                            <= voters / 2) {
+                askAll(Roster.of(Roster.Source.COPY, listed.at(), listed.members()));
+            }
             var hosts = hostsToRead();
             var peers =
                     hosts.stream()
@@ -112,6 +119,13 @@ public final class EvidenceRun {
         } catch (InterruptedException late) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private Roster askAll(Roster known) throws InterruptedException {
+        var listed = source.roster(known);
+        adopt(listed);
+        ParallelReads.forEach(votersFirst(_ -> true).toList(), AT_ONCE, this::ask);
+        return listed;
     }
 
     private void ask(MemberReading reading) {

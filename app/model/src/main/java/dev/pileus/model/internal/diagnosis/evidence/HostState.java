@@ -123,14 +123,6 @@ public final class HostState implements HostReading {
         return log;
     }
 
-    /// Returns a matching line with which the daemon has exited, or keeps exiting.
-    public Optional<DaemonLog.Entry> fatal(Pattern pattern) {
-        if (isStopped()) {
-            return log.closing(pattern);
-        }
-        return unit.filter(DaemonUnit::isRetrying).flatMap(_ -> log.recent(pattern));
-    }
-
     public Optional<Space> space() {
         return all("space").stream()
                 .filter(line -> line.matches("\\d{1,12} \\d{1,7} \\S+ \\S+"))

@@ -7,6 +7,7 @@ import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// All that was read about one member.
@@ -63,6 +64,18 @@ public record MemberReading(
     /// tried.
     public Optional<HostState.Dial> dial(MemberReading other) {
         return state().flatMap(state -> other.address().flatMap(state::dial));
+    }
+
+    /// Returns a matching line with which the daemon has exited, or keeps exiting.
+    public Optional<DaemonLog.Entry> fatal(Pattern pattern) {
+        if (isUp() || !(host instanceof HostState state)) {
+            return Optional.empty();
+        }
+        return state.isStopped()
+                ? state.log().closing(pattern)
+                : state.unit()
+                        .filter(DaemonUnit::followsFailure)
+                        .flatMap(_ -> state.log().recent(pattern));
     }
 
     /// Returns whether a working cluster counts the member, and a request has just reached it. The

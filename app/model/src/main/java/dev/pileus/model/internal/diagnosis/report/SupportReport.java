@@ -7,7 +7,6 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.health.internal.Assessment;
 import dev.pileus.model.internal.diagnosis.ClusterDiagnosis;
 import dev.pileus.model.internal.diagnosis.MemberDiagnosis;
-import dev.pileus.model.internal.diagnosis.evidence.DaemonLog;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.internal.text.LogFilter;
 import dev.pileus.model.text.Messages;
@@ -136,18 +135,13 @@ public final class SupportReport {
             lines.add(messages.text(finding.headline()) + " [" + finding.code() + "]");
             finding.evidence().forEach(this::quote);
         }
-        // Masks one line more, which may name a secret that the first one holds.
-        var entries = member.log(DAEMON_LINES + 1);
-        var masked = LogFilter.lines(entries.stream().map(DaemonLog.Entry::text).toList());
+        var entries = member.log(DAEMON_LINES);
         if (!entries.isEmpty()) {
             lines.add(messages.text("report.daemonLog"));
         }
-        for (int index = Math.max(0, entries.size() - DAEMON_LINES);
-                index < entries.size();
-                index++) {
-            var entry = entries.get(index);
+        for (var entry : entries) {
             var time = entry.at().map(at -> at.truncatedTo(ChronoUnit.SECONDS) + " ").orElse("");
-            indent((entry.current() ? "" : "? ") + time + masked.get(index));
+            indent((entry.current() ? "" : "? ") + time + entry.text());
         }
     }
 

@@ -61,7 +61,7 @@ for known in $units; do
     fi
 done
 if [ -n "$unit" ]; then
-    timeout 3 systemctl show -p Id,ActiveState,SubState,MainPID,InvocationID,NRestarts "$unit" | say unit
+    timeout 3 systemctl show -p Id,ActiveState,SubState,MainPID,InvocationID,NRestarts,ExecMainStatus "$unit" | say unit
     timeout 6 journalctl -q -n 200 -o json --output-fields=MESSAGE,_SYSTEMD_INVOCATION_ID "_SYSTEMD_UNIT=$unit" | say journal
 fi
 for file in $files; do

@@ -2,6 +2,7 @@ package dev.pileus.model.internal.diagnosis.evidence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.api.ClusterMember;
 import dev.pileus.client.HostAddress;
 import dev.pileus.model.internal.diagnosis.evidence.PortReading.State;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
@@ -10,7 +11,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -54,6 +57,43 @@ class EvidenceRunTest {
         assertThat(evidence.members()).hasSize(MEMBERS).allMatch(MemberReading::complete);
     }
 
+    @Test
+    void doubtsALeaderWhoseVotersDoNotAnswer() throws InterruptedException {
+        var leader =
+                new ClusterMember(
+                        "m1",
+                        "https://m1.invalid:8443",
+                        true,
+                        "Online",
+                        "",
+                        "",
+                        List.of("database", "database-leader"),
+                        "",
+                        "",
+                        Map.of(),
+                        List.of());
+        var failing =
+                new LargeCluster() {
+                    @Override
+                    public Roster roster(Roster known) {
+                        return known.source() == Roster.Source.HISTORY
+                                ? Roster.ofCluster(List.of(leader), Set.of(), Instant.EPOCH)
+                                : known;
+                    }
+
+                    @Override
+                    public PortReading relay(DatabaseMember member) {
+                        return new PortReading(State.SILENT, Optional.empty(), "");
+                    }
+                };
+
+        var evidence =
+                new EvidenceRun(failing, _ -> false, InstantSource.system())
+                        .run(Duration.ofMinutes(2), _ -> {});
+
+        assertThat(evidence.roster().source()).isEqualTo(Roster.Source.COPY);
+    }
+
     private EvidenceRun run() {
         return new EvidenceRun(new LargeCluster(), _ -> false, InstantSource.system());
     }
@@ -75,7 +115,7 @@ class EvidenceRunTest {
         return true;
     }
 
-    private final class LargeCluster implements EvidenceSource {
+    private class LargeCluster implements EvidenceSource {
         @Override
         public Roster remembered() {
             return Roster.of(
