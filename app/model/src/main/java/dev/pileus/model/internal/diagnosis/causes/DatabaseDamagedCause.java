@@ -1,12 +1,9 @@
 package dev.pileus.model.internal.diagnosis.causes;
 
-import dev.pileus.api.ClusterMember;
 import dev.pileus.model.internal.diagnosis.evidence.ClusterEvidence;
 import dev.pileus.model.internal.diagnosis.evidence.DaemonLog;
-import dev.pileus.model.internal.diagnosis.evidence.HostState;
 import dev.pileus.model.internal.diagnosis.evidence.MemberReading;
 import dev.pileus.model.text.Phrase;
-import dev.pileus.model.text.Tone;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -19,7 +16,7 @@ final class DatabaseDamagedCause implements OutageCause {
     private static final Pattern OTHER_REASON =
             Pattern.compile(
                     DiskFullCause.LOGGED.pattern() + "|permission denied|read-only|too many open");
-    private static final Pattern NO_LEADER = Pattern.compile("Failed to get leader");
+
     private static final Pattern LOCAL =
             Pattern.compile(
                     "local\\.db|(?i:local|node) (database|schema)|Error creating database|/identity ");
@@ -33,20 +30,7 @@ final class DatabaseDamagedCause implements OutageCause {
     public Optional<OutageFinding> find(MemberReading member, ClusterEvidence cluster) {
         return member.fatal(LOGGED)
                 .filter(line -> !OTHER_REASON.matcher(line.text()).find())
-                .map(line -> advise(member, cluster, line))
-                .or(() -> member.state().flatMap(state -> discarded(member, cluster, state)));
-    }
-
-    /// Incus sets a damaged segment aside and serves requests, but may then stay without a copy and
-    /// a vote.
-    private Optional<OutageFinding> discarded(
-            MemberReading member, ClusterEvidence cluster, HostState state) {
-        var file =
-                state.discardedSegment()
-                        .filter(_ -> member.isUp())
-                        .map(name -> Phrase.of("diagnosis.evidence.discarded", name));
-        return file.flatMap(_ -> state.log().newest(NO_LEADER))
-                .map(line -> advise(member, cluster, line).and(file).withTone(Tone.CAUTION));
+                .map(line -> advise(member, cluster, line));
     }
 
     private OutageFinding advise(
@@ -62,7 +46,8 @@ final class DatabaseDamagedCause implements OutageCause {
                         : "diagnosis.damaged.copy";
         var leader =
                 cluster.roster().listed().values().stream()
-                        .filter(ClusterMember::isLeader)
+                        .filter(entry ->
+                                entry.isLeader() && !entry.serverName().equals(member.name()))
                         .findFirst();
         return leader.map(donor ->
                         finding.withNext(

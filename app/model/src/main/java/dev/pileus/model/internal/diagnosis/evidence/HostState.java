@@ -140,11 +140,6 @@ public final class HostState implements HostReading {
         return number("size").map(kibibytes -> kibibytes * 1024);
     }
 
-    /// Returns a damaged file of the Raft log that the daemon has set aside in the last week.
-    public Optional<String> discardedSegment() {
-        return all("discarded").stream().findFirst();
-    }
-
     /// Returns whether the copy of the cluster's database holds the member's identity, as our
     /// engine's does.
     public boolean hasReplicaIdentity() {

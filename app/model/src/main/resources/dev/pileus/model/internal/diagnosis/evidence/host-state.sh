@@ -43,7 +43,6 @@ done | say pid
 timeout 3 stat -fc '%f %S %d %c' database | say space
 timeout 3 du -sk database | cut -f1 | say size
 [ ! -e database/patch.global.sql ] || echo yes | say patch
-find database/global -maxdepth 1 -name 'corrupt-*' -ctime -7 2>/dev/null | head -n 1 | say discarded
 [ ! -e database/global/identity ] || echo yes | say identity
 ip -o address 2>/dev/null | awk '{ sub("/.*", "", $4); print $4 }' | head -n 2000 | say address
 timeout 3 ss -Hltnp "sport = :${address##*:}" 2>/dev/null | awk '{ print $4, $6 }' | head -n 20 | say listener
