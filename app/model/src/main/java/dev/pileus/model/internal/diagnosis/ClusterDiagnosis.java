@@ -59,14 +59,7 @@ public record ClusterDiagnosis(
     /// Returns the voters that keep the database from its quorum; empty if enough of them seem to
     /// work.
     public List<MemberReading> missingVoters() {
-        var missing =
-                evidence.voters().stream()
-                        .filter(voter -> !OutageCauses.canVote(voter, evidence))
-                        .toList();
-        return evidence.roster().hasLeader()
-                        || evidence.voters().size() - missing.size() >= evidence.majority()
-                ? List.of()
-                : missing;
+        return OutageCauses.missingVoters(evidence);
     }
 
     /// Returns the state of the cluster in one sentence, and where to begin in another.
@@ -78,7 +71,10 @@ public record ClusterDiagnosis(
             return new Remark(
                     Tone.DANGER,
                     Phrase.of("diagnosis.summary.outOfReach"),
-                    Phrase.of("diagnosis.begin.network"));
+                    Phrase.of(
+                            members.isEmpty()
+                                    ? "diagnosis.begin.socket"
+                                    : "diagnosis.begin.network"));
         }
         var down = evidence.members().stream().filter(member -> !member.isUp()).toList();
         if (down.isEmpty()) {

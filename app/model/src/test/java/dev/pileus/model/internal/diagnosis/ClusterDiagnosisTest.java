@@ -224,6 +224,37 @@ class ClusterDiagnosisTest {
     }
 
     @Test
+    void anOutdatedPinDoesNotRollTheClusterBack() {
+        scene.hasLeader = false;
+        Stream.of(scene.m1, scene.m2)
+                .forEach(member -> member.port(State.ANSWERS).certificate = OutageScene.OTHER);
+        scene.m3.port(State.STARTING);
+
+        assertThat(scene.causes())
+                .containsExactly("m1 NOT_ASKED", "m2 NOT_ASKED", "m3 CERTIFICATE_DIFFERS");
+    }
+
+    @Test
+    void countsNoVoterAsMissingThatOnlyThisComputerFailsToReach() {
+        scene.hasLeader = false;
+        scene.m1.stopped().dials(scene.m2, Dial.OPEN).dials(scene.m3, Dial.OPEN);
+        scene.m2.port(State.SILENT);
+        scene.m3.port(State.SILENT);
+
+        assertThat(scene.diagnosis().missingVoters()).isEmpty();
+    }
+
+    @Test
+    void aWaitThatTellsNoDirectionPutsNoMemberBehind() {
+        scene.m3
+                .port(State.STARTING)
+                .running()
+                .logged("now", 3600, "Wait for other cluster members to align their versions");
+
+        assertThat(scene.causes()).containsExactly("m3 AWAITS_UPDATE");
+    }
+
+    @Test
     void anExpiryThatHarmsNothingIsNoCause() {
         Stream.of(scene.m1, scene.m2).forEach(member -> member.certificate = OutageScene.EXPIRED);
         scene.m3.stopped().file("cluster", OutageScene.EXPIRED);

@@ -26,7 +26,12 @@ final class AddressGoneCause implements OutageCause {
                         .map(InetAddress::getHostAddress)
                         .toList();
         // Behind NAT, a member answers at an address that its host never has.
+        boolean refuses =
+                cluster.witnesses().stream()
+                        .anyMatch(other ->
+                                other.dial(member).equals(Optional.of(HostState.Dial.REFUSED)));
         if (present.isEmpty()
+                || refuses
                 || member.isUp()
                 || (member.port().responds() && member.listens())
                 || member.port().state() == PortReading.State.CLOSED) {

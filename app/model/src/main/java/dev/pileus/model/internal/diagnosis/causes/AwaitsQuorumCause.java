@@ -16,14 +16,8 @@ final class AwaitsQuorumCause implements OutageCause {
 
     @Override
     public Optional<OutageFinding> find(MemberReading member, ClusterEvidence cluster) {
-        if (cluster.roster().hasLeader() || !member.listens() || cluster.voters().isEmpty()) {
-            return Optional.empty();
-        }
-        var missing =
-                cluster.voters().stream()
-                        .filter(voter -> !OutageCauses.canVote(voter, cluster))
-                        .toList();
-        if (cluster.voters().size() - missing.size() >= cluster.majority()) {
+        var missing = OutageCauses.missingVoters(cluster);
+        if (missing.isEmpty() || !member.listens()) {
             return Optional.empty();
         }
         var evidence =

@@ -2,6 +2,8 @@ package dev.pileus.model.internal.diagnosis.causes;
 
 import dev.pileus.api.UpgradeWait;
 import dev.pileus.model.internal.diagnosis.evidence.ClusterEvidence;
+import dev.pileus.model.internal.diagnosis.evidence.DaemonLog;
+import dev.pileus.model.internal.diagnosis.evidence.HostState;
 import dev.pileus.model.internal.diagnosis.evidence.MemberReading;
 import dev.pileus.model.internal.diagnosis.evidence.PortReading;
 import dev.pileus.model.text.Phrase;
@@ -10,8 +12,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// The member has a newer version than others, and serves nothing until they have it too. An
-/// ordinary start gives the same 503.
+/// The member serves nothing until all members have the same version. An ordinary start gives the
+/// same 503.
 final class AwaitsUpdateCause implements OutageCause {
     private static final String WAITS = "Wait for other cluster";
     private static final Pattern PROGRESS =
@@ -27,25 +29,33 @@ final class AwaitsUpdateCause implements OutageCause {
         return evidence(member).map(evidence -> found(member, evidence).withTone(Tone.CAUTION));
     }
 
-    static boolean waits(MemberReading member) {
-        return evidence(member).isPresent();
+    /// Returns whether the member waits for older ones. Newer LXD also waits, to "align", if it is
+    /// the older one itself.
+    static boolean isAhead(MemberReading member) {
+        return evidence(member).isPresent()
+                && logged(member).filter(line -> line.text().contains("align")).isEmpty();
+    }
+
+    private static Optional<DaemonLog.Entry> logged(MemberReading member) {
+        // Incus repeats the line every minute, but LXD may log it only once.
+        boolean starting = member.port().state() == PortReading.State.STARTING;
+        return member.state()
+                .filter(_ -> member.listens())
+                .map(HostState::log)
+                .flatMap(log -> starting ? log.newest(PROGRESS) : log.recent(PROGRESS))
+                .filter(line -> line.text().contains(WAITS));
     }
 
     private static Optional<Phrase> evidence(MemberReading member) {
         if (member.version().isPresent()) {
             return Optional.empty();
         }
-        // Incus and LXD repeat the line every minute.
+
         return Stream.of(member.port(), member.relayed())
                 .map(PortReading::words)
                 .filter(UpgradeWait::isRefusal)
                 .findFirst()
                 .map(EvidenceTexts::said)
-                .or(() ->
-                        member.state()
-                                .filter(_ -> member.listens())
-                                .flatMap(state -> state.log().recent(PROGRESS))
-                                .filter(line -> line.text().contains(WAITS))
-                                .map(line -> EvidenceTexts.logged(member, line)));
+                .or(() -> logged(member).map(line -> EvidenceTexts.logged(member, line)));
     }
 }

@@ -39,8 +39,13 @@ final class CertificateExpiredCause implements OutageCause {
                                         new Phrase.FullMoment(
                                                 certificate.get().getNotAfter().toInstant())))
                         .and(error);
-        return Optional.of(
+        // The error may also be about the certificate of another server.
+        boolean harms =
                 error.isPresent()
+                        && cluster.members().stream()
+                                .anyMatch(other -> !other.isUp() && other.port().answers());
+        return Optional.of(
+                harms
                         ? finding
                         : finding.withTone(Tone.CAUTION)
                                 .withNext(Phrase.of("diagnosis.expired.harmless")));

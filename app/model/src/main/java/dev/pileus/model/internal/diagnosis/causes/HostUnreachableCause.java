@@ -36,6 +36,9 @@ final class HostUnreachableCause implements OutageCause {
                                                 Phrase.of(
                                                         "diagnosis.evidence.unreached",
                                                         EvidenceTexts.names(witnesses)))
-                                        .filter(_ -> !dials.isEmpty())));
+                                        .filter(_ -> !dials.isEmpty()))
+                        .and(
+                                Optional.of(Phrase.of("diagnosis.evidence.split"))
+                                        .filter(_ -> !cluster.roster().hasLeader())));
     }
 }

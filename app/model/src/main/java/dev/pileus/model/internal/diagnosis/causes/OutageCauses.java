@@ -2,6 +2,7 @@ package dev.pileus.model.internal.diagnosis.causes;
 
 import dev.pileus.model.internal.diagnosis.evidence.ClusterEvidence;
 import dev.pileus.model.internal.diagnosis.evidence.MemberReading;
+import dev.pileus.model.internal.diagnosis.evidence.PortReading;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,7 +18,7 @@ public final class OutageCauses {
     public static final OutageCause CERTIFICATE_DIFFERS = new CertificateDiffersCause();
     public static final OutageCause DAEMON_STOPPED = new DaemonStoppedCause();
     public static final OutageCause AWAITS_UPDATE = new AwaitsUpdateCause();
-    public static final OutageCause AWAITS_QUORUM = new AwaitsQuorumCause();
+
     public static final OutageCause UNKNOWN = new UnknownCause();
 
     /// The faults of a member itself, in the order in which they should be mended.
@@ -37,7 +38,7 @@ public final class OutageCauses {
 
     /// What is said of a member without a fault. The first that applies counts.
     private static final List<OutageCause> OTHERWISE =
-            List.of(AWAITS_UPDATE, AWAITS_QUORUM, UNKNOWN);
+            List.of(AWAITS_UPDATE, new AwaitsQuorumCause(), new NotAskedCause(), UNKNOWN);
 
     private OutageCauses() {}
 
@@ -58,9 +59,19 @@ public final class OutageCauses {
         return findings;
     }
 
-    /// Returns whether nothing is known to keep a member from taking part in the database.
-    public static boolean canVote(MemberReading member, ClusterEvidence cluster) {
-        return member.listens() && !explains(faults(member, cluster));
+    /// Returns the voters that are known to be down, if they keep the database from its quorum. One
+    /// that this computer merely fails to reach may well vote.
+    public static List<MemberReading> missingVoters(ClusterEvidence cluster) {
+        if (cluster.roster().hasLeader()) {
+            return List.of();
+        }
+        var missing =
+                cluster.voters().stream()
+                        .filter(voter ->
+                                voter.port().state() == PortReading.State.CLOSED
+                                        || explains(faults(voter, cluster)))
+                        .toList();
+        return cluster.voters().size() - missing.size() < cluster.majority() ? missing : List.of();
     }
 
     private static List<OutageFinding> faults(MemberReading member, ClusterEvidence cluster) {

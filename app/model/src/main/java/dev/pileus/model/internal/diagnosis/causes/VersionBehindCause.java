@@ -1,8 +1,8 @@
 package dev.pileus.model.internal.diagnosis.causes;
 
 import dev.pileus.api.MemberStatus;
-import dev.pileus.api.UpgradeWait;
 import dev.pileus.model.internal.diagnosis.evidence.ClusterEvidence;
+import dev.pileus.model.internal.diagnosis.evidence.DaemonLog;
 import dev.pileus.model.internal.diagnosis.evidence.MemberReading;
 import dev.pileus.model.text.Phrase;
 import java.util.Optional;
@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 
 /// Other members, or the database, have a newer version than this member.
 final class VersionBehindCause implements OutageCause {
+    private static final Pattern LISTED = Pattern.compile("Needs updating|is older than");
     private static final Pattern LOGGED =
             Pattern.compile("version is behind|more recent than expected|newer Pileus");
 
@@ -21,28 +22,39 @@ final class VersionBehindCause implements OutageCause {
     @Override
     public Optional<OutageFinding> find(MemberReading member, ClusterEvidence cluster) {
         return member.fatal(LOGGED)
+                .or(() -> refusal(member))
                 .map(line -> EvidenceTexts.logged(member, line))
-                .or(() ->
-                        Optional.of(member.port().words())
-                                .filter(LOGGED.asPredicate())
-                                .map(EvidenceTexts::said))
-                .or(() ->
-                        member.listed()
-                                .filter(entry ->
-                                        entry.condition() == MemberStatus.BLOCKED
-                                                && !UpgradeWait.isWaiting(entry)
-                                                && member.isUp())
-                                .map(entry ->
-                                        Phrase.of(
-                                                "diagnosis.evidence.listed",
-                                                entry.status(),
-                                                entry.message())))
-                .or(() ->
-                        member.version()
-                                .filter(_ ->
-                                        cluster.witnesses().stream()
-                                                .anyMatch(AwaitsUpdateCause::waits))
-                                .map(version -> Phrase.of("diagnosis.evidence.serves", version)))
+                .or(() -> said(member))
+                .or(() -> listed(member))
+                .or(() -> outrun(member, cluster))
                 .map(evidence -> found(member, evidence));
+    }
+
+    /// Our engine keeps running, and logs once that it cannot follow the database.
+    private static Optional<DaemonLog.Entry> refusal(MemberReading member) {
+        return member.state()
+                .filter(state -> !member.isUp() && state.pid().isPresent())
+                .flatMap(state -> state.log().newest(LOGGED));
+    }
+
+    private static Optional<Phrase> said(MemberReading member) {
+        return Optional.of(member.port().words())
+                .filter(LOGGED.asPredicate())
+                .map(EvidenceTexts::said);
+    }
+
+    private static Optional<Phrase> listed(MemberReading member) {
+        return member.listed()
+                .filter(entry ->
+                        entry.condition() == MemberStatus.BLOCKED
+                                && LISTED.matcher(entry.message()).find())
+                .map(entry ->
+                        Phrase.of("diagnosis.evidence.listed", entry.status(), entry.message()));
+    }
+
+    private static Optional<Phrase> outrun(MemberReading member, ClusterEvidence cluster) {
+        return member.version()
+                .filter(_ -> cluster.witnesses().stream().anyMatch(AwaitsUpdateCause::isAhead))
+                .map(version -> Phrase.of("diagnosis.evidence.serves", version));
     }
 }

@@ -51,9 +51,9 @@ public final class ClusterEvidence {
         return counts.keySet().stream()
                 .max(
                         Comparator.comparing((X509Certificate shown) -> !hasExpired(shown, at))
+                                .thenComparing(shown -> counts.getOrDefault(shown, 0))
                                 .thenComparing(
-                                        shown -> pin.equals(Optional.of(Fingerprint.of(shown))))
-                                .thenComparing(shown -> counts.getOrDefault(shown, 0)));
+                                        shown -> pin.equals(Optional.of(Fingerprint.of(shown)))));
     }
 
     private static boolean hasExpired(X509Certificate certificate, Instant at) {
@@ -92,7 +92,8 @@ public final class ClusterEvidence {
     }
 
     /// Returns the certificate that all members should have: that of the members that are up, or
-    /// else a valid one, by preference the pinned and then the most common one.
+    /// else a valid one, by preference the most common one. The pin only breaks a tie, since it may
+    /// be outdated.
     public Optional<X509Certificate> certificate() {
         return certificate;
     }
