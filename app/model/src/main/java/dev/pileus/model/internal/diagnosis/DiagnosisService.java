@@ -2,8 +2,8 @@ package dev.pileus.model.internal.diagnosis;
 
 import dev.pileus.model.history.HistoryFolder;
 import dev.pileus.model.internal.diagnosis.evidence.ConnectionEvidence;
+import dev.pileus.model.internal.diagnosis.evidence.DaemonHosts;
 import dev.pileus.model.internal.diagnosis.evidence.EvidenceRun;
-import dev.pileus.model.internal.diagnosis.evidence.MemberHosts;
 import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.internal.repair.HostRoute;
 import dev.pileus.model.rolling.RollingRunner;
@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 
 /// Diagnoses the cluster of a connection, which no server need have answered. It changes nothing.
 /// All methods block. Thread-safe.
-public record DiagnosisService(Sources sources, MemberHosts hosts) {
+public record DiagnosisService(Sources sources, DaemonHosts hosts) {
     /// Limits a whole diagnosis, however many members are silent.
     public static final Duration TIMEOUT = EvidenceRun.MEMBER_TIMEOUT.multipliedBy(2);
 
@@ -29,7 +29,7 @@ public record DiagnosisService(Sources sources, MemberHosts hosts) {
 
     public static DiagnosisService of(Sources sources, HostSettings settings) {
         return new DiagnosisService(
-                sources, new MemberHosts(settings, new HostRoute(sources.connection().route())));
+                sources, new DaemonHosts(settings, new HostRoute(sources.connection().route())));
     }
 
     /// Asks all members, and the hosts of those that are down.

@@ -44,7 +44,7 @@ public final class ConnectionEvidence implements EvidenceSource {
     private static final int MOST_LISTS = 9;
 
     private final ClusterConnection connection;
-    private final MemberHosts hosts;
+    private final DaemonHosts hosts;
     private final HistoryFolder history;
     private final InstantSource time;
     private final MemberPorts ports;
@@ -55,7 +55,7 @@ public final class ConnectionEvidence implements EvidenceSource {
 
     public ConnectionEvidence(
             ClusterConnection connection,
-            MemberHosts hosts,
+            DaemonHosts hosts,
             HistoryFolder history,
             InstantSource time) {
         this.connection = connection;
@@ -203,12 +203,13 @@ public final class ConnectionEvidence implements EvidenceSource {
     }
 
     private List<DatabaseMember> fromDisk(DatabaseMember member) {
-        // On the files of a stopped daemon, a newer admin tool could migrate the database.
-        if (!(hosts.read(member, List.of()) instanceof HostState state) || state.pid().isEmpty()) {
-            throw new IllegalStateException("No daemon runs on " + member.name());
+        // The connection may know the member by another name or address than the cluster does.
+        if (!(hosts.readUnidentified(member, List.of()) instanceof HostState state)
+                || state.mayMigrate()) {
+            throw new IllegalStateException("Cannot safely read the members on " + member.name());
         }
         var show = AdminCommands.usual(state.product()).in(state.directory()).show();
-        return RaftMembers.parse(hosts.run(member, show, "", MemberHosts.READ_TIMEOUT))
+        return RaftMembers.parse(hosts.run(member, show, "", DaemonHosts.READ_TIMEOUT))
                 .holders()
                 .stream()
                 .map(DatabaseMember::of)

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 public final class EvidenceRun {
     /// Limits all that is read about one member: a forwarded request, two connections and its host.
     public static final Duration MEMBER_TIMEOUT =
-            MemberPorts.TIMEOUTS.total().multipliedBy(3).plus(MemberHosts.READ_TIMEOUT);
+            MemberPorts.TIMEOUTS.total().multipliedBy(3).plus(DaemonHosts.READ_TIMEOUT);
 
     /// How many members are asked at a time. With many more, the handshakes would outlast their
     /// timeouts.
@@ -41,7 +41,9 @@ public final class EvidenceRun {
     /// How many members that are up are read for comparison.
     private static final int WITNESSES = 3;
 
+    /// How many members in each state a host tries to connect to.
     private static final int MOST_PEERS = 8;
+
     private static final Duration REPORT_INTERVAL = Duration.ofMillis(250);
 
     private final EvidenceSource source;
@@ -109,12 +111,7 @@ public final class EvidenceRun {
                 askAll(Roster.of(Roster.Source.COPY, listed.at(), listed.members()));
             }
             var hosts = hostsToRead();
-            var peers =
-                    hosts.stream()
-                            .sorted(Comparator.comparing(reading -> !reading.member().isVoter()))
-                            .limit(MOST_PEERS)
-                            .flatMap(reading -> reading.address().stream())
-                            .toList();
+            var peers = peers();
             ParallelReads.forEach(hosts, AT_ONCE, reading -> readHost(reading, peers));
         } catch (InterruptedException late) {
             Thread.currentThread().interrupt();
@@ -158,6 +155,18 @@ public final class EvidenceRun {
                         votersFirst(reading -> !reading.listens())
                                 .sorted(Comparator.comparing(reading -> !reading.responds())))
                 .flatMap(group -> group)
+                .distinct()
+                .toList();
+    }
+
+    private List<HostAddress> peers() {
+        return Stream.of(
+                        votersFirst(MemberReading::isUp).limit(WITNESSES),
+                        votersFirst(reading -> wanted.test(reading.name())),
+                        votersFirst(reading -> !reading.isUp() && reading.responds()),
+                        votersFirst(reading -> !reading.responds()))
+                .flatMap(group -> group.limit(MOST_PEERS))
+                .flatMap(reading -> reading.address().stream())
                 .distinct()
                 .toList();
     }

@@ -146,9 +146,18 @@ public final class HostState implements HostReading {
         return values.containsKey("identity");
     }
 
-    /// Returns whether statements wait in `patch.global.sql` for the daemon's next start.
-    public boolean hasPatch() {
-        return values.containsKey("patch");
+    /// Returns the beginning of the statements that wait in `patch.global.sql` for the daemon's
+    /// next start.
+    public Optional<String> patch() {
+        return Optional.of(String.join("\n", all("patch")))
+                .filter(text -> !text.isEmpty())
+                .map(text -> text.substring(1));
+    }
+
+    /// Returns whether the admin tool could change the local database by opening it: it runs a
+    /// waiting patch, and may be newer than the last daemon.
+    boolean mayMigrate() {
+        return pid().isEmpty() || values.containsKey("pending");
     }
 
     /// Returns the IP addresses of the host's interfaces.

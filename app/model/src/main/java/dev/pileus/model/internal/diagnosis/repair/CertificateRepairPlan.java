@@ -46,10 +46,6 @@ import java.util.function.Predicate;
 /// @param fresh the new certificate; empty if a member's is copied
 record CertificateRepairPlan(HostRepairSteps shared, Optional<ClientIdentity> fresh)
         implements StepPlan, HostChange, Affecting {
-    private static final Predicate<MemberDiagnosis> ACCEPTED =
-            member ->
-                    (member.reading().isUp() || !member.isFaulty())
-                            && !member.has(OutageCauses.CERTIFICATE_EXPIRED);
 
     /// Keeps the old pair, and writes the new one beside it. `cluster.crt` may be a link to
     /// `server.crt`.
@@ -243,7 +239,7 @@ record CertificateRepairPlan(HostRepairSteps shared, Optional<ClientIdentity> fr
                             new Pin(shared.service(), certificate())));
         }
         running().forEach(member -> steps.add(shared.restart(member)));
-        steps.add(shared.readBack(running(), ACCEPTED));
+        steps.add(shared.readBack(shared.members(), new Installed(this)));
         return steps;
     }
 
@@ -273,6 +269,17 @@ record CertificateRepairPlan(HostRepairSteps shared, Optional<ClientIdentity> fr
         throw new FailedException(Phrase.of("diagnosis.certificate.unusable", donor.name()));
     }
 
+    /// Holds for a member that has the certificate and, if its daemon was restarted, is back.
+    private record Installed(CertificateRepairPlan plan) implements Predicate<MemberDiagnosis> {
+        @Override
+        public boolean test(MemberDiagnosis member) {
+            boolean restarted =
+                    plan.running().stream().anyMatch(before -> before.name().equals(member.name()));
+            return member.reading().certificate().equals(Optional.of(plan.certificate()))
+                    && (!restarted || member.reading().isUp() || !member.isFaulty());
+        }
+    }
+
     private record Stage(CertificateRepairPlan plan, MemberReading member, String command)
             implements Task {
         @Override
@@ -292,7 +299,7 @@ record CertificateRepairPlan(HostRepairSteps shared, Optional<ClientIdentity> fr
             var next = Fingerprint.of(certificate);
             var saved =
                     RollingRunner.hosts(connection, sources.book().directory(), sources.clock())
-                            .saved();
+                            .known();
             try {
                 connection.expect(Set.of(next));
                 sources.book()

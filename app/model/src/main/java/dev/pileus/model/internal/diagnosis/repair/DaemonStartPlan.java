@@ -90,7 +90,7 @@ record DaemonStartPlan(HostRepairSteps shared) implements StepPlan, HostChange {
                                     .remark()
                                     .headline()));
         }
-        if (member().state().orElseThrow().hasPatch()) {
+        if (member().state().orElseThrow().patch().isPresent()) {
             cautions.add(Remark.caution("diagnosis.start.patch"));
         }
         if (!shared.diagnosis().evidence().roster().hasLeader()) {

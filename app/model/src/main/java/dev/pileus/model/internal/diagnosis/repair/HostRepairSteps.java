@@ -223,6 +223,7 @@ record HostRepairSteps(WayOut way, DiagnosisService service, ClusterDiagnosis di
                         : Outlook.WAITS_FOR_OTHERS;
             }
             return found.stream()
+                            .filter(expected.negate())
                             .anyMatch(member ->
                                     member.reading()
                                             .state()

@@ -77,6 +77,12 @@ record UpdateContinuationPlan(HostRepairSteps shared) implements StepPlan, HostC
         return HostRepairSteps.commands(host()).product() != Product.PILEUS;
     }
 
+    /// Returns the statements that wait on the host, which an earlier attempt of this plan may have
+    /// left.
+    private Optional<String> patch() {
+        return host().state().flatMap(HostState::patch);
+    }
+
     @Override
     public String key() {
         return "diagnosis.update.";
@@ -110,8 +116,7 @@ record UpdateContinuationPlan(HostRepairSteps shared) implements StepPlan, HostC
         return HostRepairSteps.obstacle(host())
                 .or(() -> HostRepairSteps.lackOfRoom(host()))
                 .or(() ->
-                        host().state()
-                                .filter(HostState::hasPatch)
+                        patch().filter(text -> !text.equals(statement() + ";"))
                                 .map(_ -> new Remark(Tone.DANGER, text("patch"))))
                 .stream()
                 .toList();
@@ -155,12 +160,14 @@ record UpdateContinuationPlan(HostRepairSteps shared) implements StepPlan, HostC
                                         "backUp",
                                         commands.backUpRunning(shared.archive()))));
         if (needsRestart()) {
-            steps.add(
-                    shared.on(
-                            host(),
-                            "exempt",
-                            "(set -C; printf '%%s;\\n' %s > %s/database/patch.global.sql)"
-                                    .formatted(statement, directory)));
+            if (patch().isEmpty()) {
+                steps.add(
+                        shared.on(
+                                host(),
+                                "exempt",
+                                "(set -C; printf '%%s;\\n' %s > %s/database/patch.global.sql)"
+                                        .formatted(statement, directory)));
+            }
             steps.add(shared.restart(host()));
         } else {
             steps.add(

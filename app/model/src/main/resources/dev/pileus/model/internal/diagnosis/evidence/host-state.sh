@@ -37,12 +37,15 @@ echo $product | say product
 # The daemon is the process that has this database open; a container may run another one under the same path.
 database=$(stat -Lc %d:%i database/local.db)
 grep -lsxE 'incusd|lxd|java|pileus.*' /proc/[0-9]*/comm | cut -d/ -f3 | while read -r pid; do
-    find "/proc/$pid/fd" -lname '*/local.db' -exec stat -Lc %d:%i {} + 2>/dev/null | grep -qxF "$database" && echo "$pid"
-done | say pid
+    find "/proc/$pid/fd" -lname '*/local.db' -exec stat -Lc %d:%i {} + 2>/dev/null | grep -qxF "$database" || continue
+    echo "$pid" | say pid
+    readlink "/proc/$pid/exe" | grep ' (deleted)$' | say pending
+done
 
 timeout 3 stat -fc '%f %S %d %c' database | say space
 timeout 3 du -sk database | cut -f1 | say size
-[ ! -e database/patch.global.sql ] || echo yes | say patch
+[ ! -e database/patch.global.sql ] || echo "=$(head -c 4000 database/patch.global.sql)" | say patch
+[ ! -e database/patch.local.sql ] || echo patch | say pending
 [ ! -e database/global/identity ] || echo yes | say identity
 ip -o address 2>/dev/null | awk '{ sub("/.*", "", $4); print $4 }' | head -n 2000 | say address
 timeout 3 ss -Hltnp "sport = :${address##*:}" 2>/dev/null | awk '{ print $4, $6 }' | head -n 20 | say listener

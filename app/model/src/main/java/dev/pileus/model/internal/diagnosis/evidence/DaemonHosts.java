@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 
 /// Runs commands on the members' hosts with the cluster's host access. All methods block.
 /// Thread-safe.
-public final class MemberHosts {
+public final class DaemonHosts {
     /// Limits the reading of one host, with its login.
     static final Duration READ_TIMEOUT = Duration.ofSeconds(20);
 
@@ -48,7 +48,7 @@ public final class MemberHosts {
     private final HostRoute route;
     private final Semaphore logins;
 
-    public MemberHosts(HostSettings settings, HostRoute route) {
+    public DaemonHosts(HostSettings settings, HostRoute route) {
         this.settings = settings;
         this.route = route;
         logins =
@@ -63,6 +63,14 @@ public final class MemberHosts {
     /// Reads a member's host. The reading of a host that is not known to be this member's is
     /// discarded.
     HostReading read(DatabaseMember member, List<HostAddress> peers) {
+        var reading = readUnidentified(member, peers);
+        return reading instanceof HostState state
+                ? identified(state, HostAddress.parse(member.url()), settings.stateDirectory())
+                : reading;
+    }
+
+    /// Reads whichever host the access leads to.
+    HostReading readUnidentified(DatabaseMember member, List<HostAddress> peers) {
         var shell = shell(member).orElse(null);
         var address = HostAddress.tryParse(member.url()).orElse(null);
         if (shell == null || address == null) {
@@ -81,7 +89,7 @@ public final class MemberHosts {
                             HostState.script(address, peers, directories),
                             READ_TIMEOUT);
             return result.isDone()
-                    ? identified(new HostState(result.output()), address, directory)
+                    ? new HostState(result.output())
                     : new Unread(reach(shell, result), failure(shell, result));
         } catch (FailedException failed) {
             return new Unread(Reach.UNKNOWN, failed.words());
