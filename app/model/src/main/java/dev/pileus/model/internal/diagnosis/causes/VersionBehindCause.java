@@ -30,7 +30,7 @@ final class VersionBehindCause implements OutageCause {
                 .map(evidence -> found(member, evidence));
     }
 
-    /// Our engine keeps running, and logs once that it cannot follow the database.
+    /// Our engine keeps running, and logs that it cannot follow the database.
     private static Optional<DaemonLog.Entry> refusal(MemberReading member) {
         return member.state()
                 .filter(state -> !member.isUp() && state.pid().isPresent())

@@ -36,7 +36,17 @@ record DaemonStartPlan(HostRepairSteps shared) implements StepPlan, HostChange {
                         new WayOut(
                                 WayOut.Kind.START,
                                 List.of(member.name()),
-                                member.has(OutageCauses.DAEMON_STOPPED)));
+                                member.has(OutageCauses.DAEMON_STOPPED)
+                                        && !mayBeLeftOut(member, diagnosis)));
+    }
+
+    /// A member that a repair has left out has no vote. Only a working cluster can tell it from
+    /// other such members.
+    private static boolean mayBeLeftOut(MemberDiagnosis member, ClusterDiagnosis diagnosis) {
+        var evidence = diagnosis.evidence();
+        return !evidence.roster().hasLeader()
+                && !evidence.voters().isEmpty()
+                && !member.reading().member().isVoter();
     }
 
     private static boolean allowsStart(OutageFinding finding) {
@@ -80,15 +90,9 @@ record DaemonStartPlan(HostRepairSteps shared) implements StepPlan, HostChange {
     @Override
     public List<Remark> cautions() {
         var cautions = new ArrayList<Remark>();
-        if (!shared.way().recommended()) {
-            cautions.add(
-                    Remark.caution(
-                            "diagnosis.start.unmended",
-                            shared.diagnosis()
-                                    .member(member().name())
-                                    .orElseThrow()
-                                    .remark()
-                                    .headline()));
+        var diagnosed = shared.diagnosis().member(member().name()).orElseThrow();
+        if (!diagnosed.has(OutageCauses.DAEMON_STOPPED)) {
+            cautions.add(Remark.caution("diagnosis.start.unmended", diagnosed.remark().headline()));
         }
         if (member().state().orElseThrow().patch().isPresent()) {
             cautions.add(Remark.caution("diagnosis.start.patch"));
