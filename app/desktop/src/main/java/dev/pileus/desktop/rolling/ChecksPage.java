@@ -56,8 +56,8 @@ record ChecksPage(Page.Checks page, Messages messages, Lifetime lifetime) {
         var notes =
                 page.briefing().notes().stream()
                         .collect(Collectors.partitioningBy(note -> note.tone() == Tone.NEUTRAL));
-        nodes.addAll(RemarkBox.byTone(notes.get(false), messages));
-        notes.get(true)
+        nodes.addAll(RemarkBox.byTone(notes.getOrDefault(false, List.of()), messages));
+        notes.getOrDefault(true, List.of())
                 .forEach(note ->
                         nodes.add(Widgets.paragraph(messages.text(note.sentences()), "faint")));
         plan.acknowledgement()

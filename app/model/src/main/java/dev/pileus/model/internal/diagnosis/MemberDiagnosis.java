@@ -38,6 +38,15 @@ public record MemberDiagnosis(MemberReading reading, List<OutageFinding> finding
         return reading.name();
     }
 
+    public boolean isUp() {
+        return reading.isUp();
+    }
+
+    /// Returns whether the member serves, or merely waits for others.
+    public boolean isBack() {
+        return isUp() || !isFaulty();
+    }
+
     public boolean isFine() {
         return reading.isUp() && findings.isEmpty();
     }

@@ -47,19 +47,6 @@ import java.util.function.Predicate;
 record CertificateRepairPlan(HostRepairSteps shared, Optional<ClientIdentity> fresh)
         implements StepPlan, HostChange, Affecting {
 
-    /// Keeps the old pair, and writes the new one beside it. `cluster.crt` may be a link to
-    /// `server.crt`.
-    private static final String STAGE =
-            """
-            cd %1$s && umask 077 && pair=$(cat) && mkdir -p %2$s &&
-            { [ -e %2$s/cluster.key ] || cp -pL cluster.crt cluster.key %2$s; } &&
-            printf '%%s\\n' "${pair%%%%#*}" > cluster.crt.new && printf '%%s\\n' "${pair#*#}" > cluster.key.new &&
-            chmod 644 cluster.crt.new && sync %2$s/* cluster.crt.new cluster.key.new\
-            """;
-
-    private static final String INSTALL =
-            "cd %s && mv cluster.key.new cluster.key && mv cluster.crt.new cluster.crt";
-
     static Optional<WayOut> offer(ClusterDiagnosis diagnosis) {
         var evidence = diagnosis.evidence();
         var differing =
@@ -220,16 +207,13 @@ record CertificateRepairPlan(HostRepairSteps shared, Optional<ClientIdentity> fr
             return steps;
         }
         for (var member : shared.members()) {
-            var command = STAGE.formatted(directory(member), folder());
+            var command = stageCommand(member);
             steps.add(
                     HostRepairSteps.step(
                             member.name(), "stage", "", new Stage(this, member, command)));
         }
         shared.members()
-                .forEach(member ->
-                        steps.add(
-                                shared.on(
-                                        member, "install", INSTALL.formatted(directory(member)))));
+                .forEach(member -> steps.add(shared.on(member, "install", installCommand(member))));
         if (isNewToClients()) {
             steps.add(
                     HostRepairSteps.step(
@@ -241,6 +225,23 @@ record CertificateRepairPlan(HostRepairSteps shared, Optional<ClientIdentity> fr
         running().forEach(member -> steps.add(shared.restart(member)));
         steps.add(shared.readBack(shared.members(), new Installed(this)));
         return steps;
+    }
+
+    /// Keeps the old pair, and writes the new one beside it. `cluster.crt` may be a link to
+    /// `server.crt`.
+    private String stageCommand(MemberReading member) {
+        return """
+        cd %1$s && umask 077 && pair=$(cat) && mkdir -p %2$s &&
+        { [ -e %2$s/cluster.key ] || cp -pL cluster.crt cluster.key %2$s; } &&
+        printf '%%s\\n' "${pair%%%%#*}" > cluster.crt.new && printf '%%s\\n' "${pair#*#}" > cluster.key.new &&
+        chmod 644 cluster.crt.new && sync %2$s/* cluster.crt.new cluster.key.new\
+        """
+                .formatted(directory(member), folder());
+    }
+
+    private static String installCommand(MemberReading member) {
+        return "cd %s && mv cluster.key.new cluster.key && mv cluster.crt.new cluster.crt"
+                .formatted(directory(member));
     }
 
     private static String directory(MemberReading member) {
@@ -276,7 +277,7 @@ record CertificateRepairPlan(HostRepairSteps shared, Optional<ClientIdentity> fr
             boolean restarted =
                     plan.running().stream().anyMatch(before -> before.name().equals(member.name()));
             return member.reading().certificate().equals(Optional.of(plan.certificate()))
-                    && (!restarted || member.reading().isUp() || !member.isFaulty());
+                    && (!restarted || member.isBack());
         }
     }
 

@@ -13,13 +13,10 @@ import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Starts a member's daemon, after a backup of the database that the start may migrate or cut.
 record DaemonStartPlan(HostRepairSteps shared) implements StepPlan, HostChange {
-    private static final Predicate<MemberDiagnosis> RUNS =
-            member -> member.reading().isUp() || !member.isFaulty();
 
     /// Also offers a start after a cause that only the log tells, since the log does not show that
     /// it was mended.
@@ -116,6 +113,6 @@ record DaemonStartPlan(HostRepairSteps shared) implements StepPlan, HostChange {
                         member,
                         "start",
                         member.state().flatMap(HostState::unit).orElseThrow().startCommand()),
-                shared.readBack(List.of(member), RUNS));
+                shared.readBack(List.of(member), MemberDiagnosis::isBack));
     }
 }

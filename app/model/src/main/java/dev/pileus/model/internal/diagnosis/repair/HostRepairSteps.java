@@ -41,15 +41,6 @@ record HostRepairSteps(WayOut way, DiagnosisService service, ClusterDiagnosis di
     /// The bytes that must stay free after a backup of the database.
     private static final long RESERVE = 64L << 20;
 
-    /// Ends a daemon that outlasts its restart by 15 s; Incus ignores SIGTERM while it waits for a
-    /// quorum.
-    private static final String FORCED_RESTART =
-            """
-            old=$(systemctl show -p MainPID %1$s) && %2$s || exit
-            for second in $(seq 15); do [ "$(systemctl show -p MainPID %1$s)" = "$old" ] || exit 0; sleep 1; done
-            systemctl kill --kill-who=main --signal=KILL %1$s || true\
-            """;
-
     /// Returns the members that the way out names.
     List<MemberReading> members() {
         return diagnosis.evidence().members().stream()
@@ -125,12 +116,18 @@ record HostRepairSteps(WayOut way, DiagnosisService service, ClusterDiagnosis di
     Step restart(MemberReading member) {
         var unit = member.state().flatMap(HostState::unit).orElseThrow();
         boolean patient = member.version().isPresent() || unit.isSnap();
-        return on(
-                member,
-                "restart",
-                patient
-                        ? unit.restartCommand()
-                        : FORCED_RESTART.formatted(unit.name(), unit.restartCommand()));
+        return on(member, "restart", patient ? unit.restartCommand() : forcedRestart(unit));
+    }
+
+    /// Ends a daemon that outlasts its restart by 15 s; Incus ignores SIGTERM while it waits for a
+    /// quorum.
+    private static String forcedRestart(DaemonUnit unit) {
+        return """
+        old=$(systemctl show -p MainPID %1$s) && %2$s || exit
+        for second in $(seq 15); do [ "$(systemctl show -p MainPID %1$s)" = "$old" ] || exit 0; sleep 1; done
+        systemctl kill --kill-who=main --signal=KILL %1$s || true\
+        """
+                .formatted(unit.name(), unit.restartCommand());
     }
 
     /// Returns the step that ends the plan if its reason has gone since the diagnosis.

@@ -21,14 +21,12 @@ import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Ends an update's wait for dead members, by giving their rows the version of the others. They
 /// stay members, with their instances, and refuse to start until they have that version too.
 record UpdateContinuationPlan(HostRepairSteps shared) implements StepPlan, HostChange, Affecting {
-    private static final Predicate<MemberDiagnosis> SERVES = member -> member.reading().isUp();
 
     /// Offers the way only if no member that is waited for shows a sign of life, to this computer
     /// or to a waiting host.
@@ -177,7 +175,7 @@ record UpdateContinuationPlan(HostRepairSteps shared) implements StepPlan, HostC
                             "%s sql global %s --state-dir %s"
                                     .formatted(commands.admin(), statement, directory)));
         }
-        steps.add(shared.readBack(waiting(shared.diagnosis()).toList(), SERVES));
+        steps.add(shared.readBack(waiting(shared.diagnosis()).toList(), MemberDiagnosis::isUp));
         return steps;
     }
 
