@@ -73,8 +73,10 @@ class SeveralSchedulesIT {
         assertThat(job(journal, "default"))
                 .contains("status=1", "has lost the backups", "--start-afresh");
         assertThat(connected("check"))
-                .contains("(schedule \"default\")")
-                .doesNotContain("(schedule \"2\")");
+                .contains(
+                        "failed (schedule \"default\")",
+                        "The backup schedule is off (schedule \"2\")")
+                .doesNotContainPattern("(?<!is off) \\(schedule \"2\"\\)");
         assertThat(schedule("--to=" + nas)).contains("status=1", "has lost the backups");
         assertThat(schedule("--name=default", "--start-afresh")).contains("status=0");
         assertThat(job(journal, "default")).contains("status=0");
