@@ -239,7 +239,7 @@ class DatabaseRepairIT {
         window.type("#repair-start", dyingOnce() + asking("start"));
         window.click("#wizard-next");
         window.awaitSaid("Go on with the copy of m1");
-        window.awaitSaid("Recommended survivor: m1");
+        window.awaitSaid("Best usable copy so far: m1");
         window.awaitSaid("back first: their hosts respond.");
         // The console has not seen the engine's cluster work, and so knows none of its instances.
         window.awaitSaid(

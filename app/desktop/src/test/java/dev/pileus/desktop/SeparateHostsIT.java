@@ -190,7 +190,7 @@ class SeparateHostsIT {
                 window.click("#repair-way-ssh");
                 window.type("#repair-host", hosts.destination(hosts.host("srv-a").address()));
                 window.click("#wizard-next");
-                window.awaitSaid("Recommended survivor: srv-a");
+                window.awaitSaid("Best usable copy so far: srv-a");
                 photograph("repair");
                 window.click("#repair-survivor");
                 window.click("#wizard-next");

@@ -142,6 +142,9 @@ class DiagnosisTest {
                 .map(ENGLISH::text)
                 .allMatch(
                         text -> text.startsWith("Try to bring m3 back first: its host responds."));
+        assertThat(diagnosis.suggestion()).isEqualTo(new Recipe.Wait());
+        assertThat(SurvivorAdvice.of(diagnosis).remark("m1").headline().in(ENGLISH))
+                .isEqualTo("Best usable copy so far: m1");
         assertThat(lost(answering("m1"), "m1", ROLES).alternative()).isEmpty();
     }
 
