@@ -144,7 +144,7 @@ class OwnWorkIT {
             window.click("#nav-health");
             window.awaitSaid("Remove m2 by force");
             window.photograph("own-work-repair-health");
-            assertThat(window.says("Start its host")).isFalse();
+            assertThat(window.says("and bring it back")).isFalse();
             assertThat(window.says("at least three members are online")).isFalse();
             window.click("#nav-history");
             window.awaitSaid("Database repair");

@@ -32,6 +32,7 @@ class ClusterChecksTest {
         assertThat(cluster.outcome(code)).isEqualTo("passed");
         cluster.scene.status("Offline", "m2");
         assertThat(cluster.outcome(code)).isEqualTo("error m2");
+        assertThat(said(cluster.finding(code).remedy().advice())).startsWith("Find out why");
         assertThat(cluster.outcome(CheckCode.MEMBER_SILENT)).isEqualTo("passed");
         cluster.scene.unread(Part.MEMBERS, "timeout");
         assertThat(cluster.outcome(code)).isEqualTo("unchecked");
