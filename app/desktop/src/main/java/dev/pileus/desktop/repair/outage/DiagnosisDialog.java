@@ -71,6 +71,7 @@ record DiagnosisDialog(Shell shell, DiagnosisSession session, String member, Com
             addLog(form, lifetime);
         }
         add(form, "ways", State::ways, this::ways);
+        add(form, "last-resort", State::offersRepair, this::lastResort);
         var title =
                 Widgets.uncut(
                         messages.text(
@@ -240,7 +241,9 @@ record DiagnosisDialog(Shell shell, DiagnosisSession session, String member, Com
 
     private void ways(Form form, List<WayOut> ways) {
         var messages = form.messages();
-        form.section(Phrase.of("outage.ways"));
+        if (!ways.isEmpty()) {
+            form.section(Phrase.of("outage.ways"));
+        }
         for (var way : ways) {
             var button =
                     Widgets.button(
@@ -252,6 +255,13 @@ record DiagnosisDialog(Shell shell, DiagnosisSession session, String member, Com
             }
             form.add(row(messages.text(way.hint()), button));
         }
+    }
+
+    private void lastResort(Form form, boolean offered) {
+        if (!offered) {
+            return;
+        }
+        var messages = form.messages();
         form.add(
                 row(
                         messages.text("outage.repair.hint"),

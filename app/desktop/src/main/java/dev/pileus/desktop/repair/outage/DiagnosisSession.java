@@ -5,6 +5,7 @@ import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.internal.diagnosis.ClusterDiagnosis;
+import dev.pileus.model.internal.diagnosis.causes.OutageCauses;
 import dev.pileus.model.internal.diagnosis.repair.WayOut;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -53,6 +54,18 @@ final class DiagnosisSession {
 
         Optional<WayOut> recommended() {
             return ways().stream().filter(WayOut::recommended).findFirst();
+        }
+
+        /// Returns whether the repair of the database can help. It waits for the result, so that it
+        /// is not listed before the harmless ways.
+        boolean offersRepair() {
+            return hasResult() && diagnosis.map(State::mayNeedRepair).orElse(true);
+        }
+
+        private static boolean mayNeedRepair(ClusterDiagnosis known) {
+            return !known.evidence().roster().hasLeader()
+                    || known.members().stream()
+                            .anyMatch(member -> member.has(OutageCauses.ADDRESS_GONE));
         }
 
         boolean hasResult() {

@@ -151,7 +151,7 @@ class OutageWindowIT {
 
         console.click("#outage-others");
         inspect("outage-ways", "#diagnosis");
-        assertThat(console.saidIn("#diagnosis-ways"))
+        assertThat(console.saidIn("#diagnosis"))
                 .containsSubsequence("Bring node3 back…", "Repair the database…");
         console.click("#diagnosis-of-node3");
         assertThat(console.shows("#diagnosis-log")).isFalse();
@@ -178,6 +178,19 @@ class OutageWindowIT {
         assertThat(console.shows("#map-date")).isFalse();
     }
 
+    @Test
+    void offersNoRepairOfTheDatabaseWhileAskingOrWhileItWorks() {
+        Desktop.act(() -> console.shell().selection().select(new Entity.Member("node6")));
+        console.click("#inspector-why");
+        console.awaitSaid("The host does not answer");
+        assertThat(console.says("Ways out")).isFalse();
+        assertThat(console.shows("#diagnosis-repair")).isFalse();
+
+        answers.add(ClusterDiagnosis.of(evidence(Roster.Source.CLUSTER), true));
+        console.awaitSaid("Bring node3 back…");
+        assertThat(console.shows("#diagnosis-repair")).isFalse();
+    }
+
     private void inspect(String name, String selector) {
         console.photograph(name);
         console.assertNothingCut(selector);
@@ -191,8 +204,12 @@ class OutageWindowIT {
 
     /// Of the three voters, node3 has no daemon and node5 is off.
     private static ClusterEvidence evidence() {
+        return evidence(Roster.Source.HISTORY);
+    }
+
+    private static ClusterEvidence evidence(Roster.Source source) {
         var members = DatabaseMember.of(SampleCluster.image(), RaftMembers.UNKNOWN);
-        var roster = Roster.of(Roster.Source.HISTORY, SampleCluster.SILENT_SINCE, members);
+        var roster = Roster.of(source, SampleCluster.SILENT_SINCE, members);
         var readings =
                 members.stream()
                         .map(member -> read(MemberReading.unasked(member, roster)).completed())

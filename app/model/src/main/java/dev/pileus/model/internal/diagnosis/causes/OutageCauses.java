@@ -12,6 +12,7 @@ import java.util.List;
 public final class OutageCauses {
     public static final OutageCause LEFT_OUT = new LeftOutCause();
     public static final OutageCause HOST_UNREACHABLE = new HostUnreachableCause();
+    public static final OutageCause ADDRESS_GONE = new AddressGoneCause();
     public static final OutageCause DATABASE_DAMAGED = new DatabaseDamagedCause();
     public static final OutageCause VERSION_BEHIND = new VersionBehindCause();
     public static final OutageCause CERTIFICATE_EXPIRED = new CertificateExpiredCause();
@@ -26,7 +27,7 @@ public final class OutageCauses {
             List.of(
                     HOST_UNREACHABLE,
                     new DiskFullCause(),
-                    new AddressGoneCause(),
+                    ADDRESS_GONE,
                     new AddressTakenCause(),
                     DATABASE_DAMAGED,
                     VERSION_BEHIND,
