@@ -147,10 +147,10 @@ class OwnWorkIT {
             assertThat(window.says("and bring it back")).isFalse();
             assertThat(window.says("at least three members are online")).isFalse();
             window.click("#nav-history");
-            window.awaitSaid("Database repair");
+            window.awaitSaid("Cluster repair");
             window.photograph("own-work-repair-history");
             assertThat(history(window))
-                    .contains("Database repair: Go on with the copy of m1")
+                    .contains("Cluster repair: Go on with the copy of m1")
                     .anyMatch(title -> title.matches("Failed: .*twice"));
             window.click("#nav-health");
             window.awaitSaid("Remove m3 by force");
