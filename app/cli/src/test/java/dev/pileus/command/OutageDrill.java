@@ -154,19 +154,24 @@ final class OutageDrill {
 
     /// Runs the first way out that the console offers, as the window does.
     void take(WayOut.Kind kind) throws IOException, InterruptedException {
-        var clock = Clock.systemUTC();
-        var book = ConnectionBook.in(home);
-        var own = new OwnIdentity(home, new ClientCertificates(clock, new SecureRandom()), "drill");
-        var connector = new Connector(book, InProcessCommand.in(home)::remotes, own, clock);
-        try (var connection =
-                ((Opening.Opened) connector.openUnanswered(book.connections().getFirst()))
-                        .cluster()) {
-            var service = DiagnosisService.of(new Sources(connection, "", book, connector, clock));
+        var sources = newConsole(home);
+        try (var connection = sources.connection()) {
+            var service = DiagnosisService.of(sources);
             var diagnosis = service.diagnose(_ -> false, _ -> {});
             assertThat(WayOut.of(diagnosis)).map(WayOut::kind).startsWith(kind);
             var plan = WayOut.of(diagnosis).getFirst().plan(service, diagnosis);
             PlanRunner.of(connection).runOrThrow(plan, Consent.to(plan));
         }
+    }
+
+    /// Opens the first saved connection without asking a server; the caller closes it.
+    static Sources newConsole(Path home) throws IOException {
+        var clock = Clock.systemUTC();
+        var book = ConnectionBook.in(home);
+        var own = new OwnIdentity(home, new ClientCertificates(clock, new SecureRandom()), "drill");
+        var connector = new Connector(book, InProcessCommand.in(home)::remotes, own, clock);
+        var opened = (Opening.Opened) connector.openUnanswered(book.connections().getFirst());
+        return new Sources(opened.cluster(), "", book, connector, clock);
     }
 
     JsonNode poll(Predicate<JsonNode> done) {
