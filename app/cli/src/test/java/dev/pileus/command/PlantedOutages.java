@@ -40,8 +40,12 @@ final class PlantedOutages {
     }
 
     void damagedDatabase() throws Exception {
-        // Incus and LXD set most damaged segments aside, and LXD 5.0 crashes on damaged metadata
+        // Incus and LXD set one damaged segment aside, and LXD 5.0 crashes on damaged metadata
         // without saying why.
+        if (daemon == BareDaemon.LXD) {
+            closeSegment();
+            closeSegment();
+        }
         var files =
                 switch (daemon) {
                     case INCUS -> "metadata?";
@@ -217,6 +221,11 @@ final class PlantedOutages {
         daemon.update(c);
         restart(c);
         drill.finish();
+    }
+
+    private void closeSegment() {
+        whileStopped(c, "true");
+        drill.expectHealthy();
     }
 
     private Fingerprint writeCertificate(List<BareHost> members, Instant issued) {
