@@ -59,6 +59,15 @@ class OutageDrillIT {
         update(BareDaemon.ENGINE);
     }
 
+    @Test
+    @InIsolatedNetwork
+    @RealLxd
+    void updateOfLxd() throws Exception {
+        try (var hosts = SeparateHosts.withSystemd(BareDaemon.LXD)) {
+            new PlantedOutages(hosts, BareDaemon.LXD, home).feignedUpdateOfLxd();
+        }
+    }
+
     private void plantEach(BareDaemon chosen) throws Throwable {
         var faults = new LinkedHashMap<String, ThrowingConsumer<PlantedOutages>>();
         faults.put("damaged", PlantedOutages::damagedDatabase);

@@ -206,19 +206,42 @@ final class PlantedOutages {
     }
 
     void updateWithDeadMember() throws Exception {
+        daemon.update(a);
+        daemon.update(b);
+        finishUpdateWithoutThird();
+        expectThirdBehindUntil(() -> daemon.update(c));
+    }
+
+    /// Changes the versions in the database, since there is only one version of LXD to run.
+    void feignedUpdateOfLxd() throws Exception {
+        // The boot would wait for the readiness of a daemon that has failed.
+        shell(c, "rm -r /etc/systemd/system/lxd.service.d");
+        addExtensions("- 1 WHERE name = 'srv-c'");
+        finishUpdateWithoutThird();
+        addExtensions("+ 1");
+        expectThirdBehindUntil(() -> addExtensions("- 1"));
+    }
+
+    private void addExtensions(String change) {
+        a.run("lxd", "sql", "global", "UPDATE nodes SET api_extensions = api_extensions " + change);
+    }
+
+    private void finishUpdateWithoutThird() throws Exception {
         c.powerOff();
         for (var host : List.of(a, b)) {
-            daemon.update(host);
             shell(host, "systemctl kill --kill-who=main --signal=KILL " + daemon.unit());
         }
         drill.expect("srv-a AWAITS_UPDATE", "srv-b AWAITS_UPDATE", "srv-c HOST_UNREACHABLE");
 
         drill.take(WayOut.Kind.UPDATE);
         assertThat(a.incus("list", "-fcsv", "-cn").output()).contains("on-srv-c");
+    }
+
+    private void expectThirdBehindUntil(Runnable update) throws Exception {
         c.powerOn();
         drill.expect("srv-c VERSION_BEHIND");
 
-        daemon.update(c);
+        update.run();
         restart(c);
         drill.finish();
     }
