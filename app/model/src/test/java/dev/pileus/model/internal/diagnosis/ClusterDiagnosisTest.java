@@ -177,6 +177,17 @@ class ClusterDiagnosisTest {
     }
 
     @Test
+    void beginsWithAVoterThatHangsRatherThanTheOneThatWaits() {
+        scene.hasLeader = false;
+        scene.m1.port(State.STARTING).running();
+        scene.m2.port(State.ACCEPTS).running();
+        scene.m3.port(State.ACCEPTS).running();
+
+        assertThat(scene.causes()).containsExactly("m1 AWAITS_QUORUM", "m2 UNKNOWN", "m3 UNKNOWN");
+        assertThat(nextStep()).startsWith("The daemon may hang.");
+    }
+
+    @Test
     void neverStartsAMemberThatARepairHasLeftOut() {
         scene.m3.stopped().config = Map.of(OwnWork.LEFT_OUT, "m1");
 

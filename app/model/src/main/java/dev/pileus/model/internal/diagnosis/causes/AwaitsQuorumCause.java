@@ -2,6 +2,7 @@ package dev.pileus.model.internal.diagnosis.causes;
 
 import dev.pileus.model.internal.diagnosis.evidence.ClusterEvidence;
 import dev.pileus.model.internal.diagnosis.evidence.MemberReading;
+import dev.pileus.model.internal.diagnosis.evidence.PortReading;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.Optional;
@@ -17,7 +18,9 @@ final class AwaitsQuorumCause implements OutageCause {
     @Override
     public Optional<OutageFinding> find(MemberReading member, ClusterEvidence cluster) {
         var missing = OutageCauses.missingVoters(cluster);
-        if (missing.isEmpty() || !member.listens()) {
+        if (missing.isEmpty()
+                || !member.listens()
+                || member.port().state() == PortReading.State.ACCEPTS) {
             return Optional.empty();
         }
         var evidence =

@@ -68,11 +68,16 @@ public final class OutageCauses {
         }
         var missing =
                 cluster.voters().stream()
-                        .filter(voter ->
-                                voter.port().state() == PortReading.State.CLOSED
-                                        || explains(faults(voter, cluster)))
+                        .filter(voter -> isDeaf(voter) || explains(faults(voter, cluster)))
                         .toList();
         return cluster.voters().size() - missing.size() < cluster.majority() ? missing : List.of();
+    }
+
+    /// Returns whether the host responds, but no daemon: it hangs, or its port is closed.
+    private static boolean isDeaf(MemberReading member) {
+        var port = member.port().state();
+        return port == PortReading.State.ACCEPTS
+                || (port == PortReading.State.CLOSED && !member.listens());
     }
 
     private static List<OutageFinding> faults(MemberReading member, ClusterEvidence cluster) {

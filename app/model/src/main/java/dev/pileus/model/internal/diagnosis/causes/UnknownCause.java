@@ -2,6 +2,7 @@ package dev.pileus.model.internal.diagnosis.causes;
 
 import dev.pileus.model.internal.diagnosis.evidence.ClusterEvidence;
 import dev.pileus.model.internal.diagnosis.evidence.MemberReading;
+import dev.pileus.model.internal.diagnosis.evidence.PortReading;
 import dev.pileus.model.text.Phrase;
 import java.util.Optional;
 
@@ -39,9 +40,13 @@ final class UnknownCause implements OutageCause {
                                         .filter(text -> !text.isEmpty())
                                         .map(text -> Phrase.of("diagnosis.evidence.relayed", text)))
                         .and(Optional.of(EvidenceTexts.host(member)));
+        if (member.state().isEmpty()) {
+            return Optional.of(
+                    finding.withNext(Phrase.of("diagnosis.unknown.noHost", member.name())));
+        }
         return Optional.of(
-                member.state().isPresent()
-                        ? finding
-                        : finding.withNext(Phrase.of("diagnosis.unknown.noHost", member.name())));
+                member.port().state() == PortReading.State.ACCEPTS
+                        ? finding.withNext(Phrase.of("diagnosis.unknown.hangs", member.name()))
+                        : finding);
     }
 }

@@ -63,10 +63,15 @@ final class MemberPorts {
         if (HostAddress.tryParse(url).isEmpty()) {
             return PortReading.UNASKED;
         }
-        if (isSocket()) {
-            return handshake(url, members, State.ANSWERS, State.SILENT, "");
-        }
         try {
+            if (isSocket()) {
+                return new PortReading(
+                        State.ANSWERS,
+                        Optional.of(
+                                FirstContact.presentedOver(
+                                        api.route(), Endpoint.parse(url), TIMEOUTS)),
+                        "");
+            }
             return serving(at(Endpoint.parse(url)).server().get());
         } catch (ClientException failed) {
             return switch (failed.failure()) {
