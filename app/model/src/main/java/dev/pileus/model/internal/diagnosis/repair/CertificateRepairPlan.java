@@ -209,8 +209,7 @@ record CertificateRepairPlan(HostRepairSteps shared, Optional<ClientIdentity> fr
         for (var member : shared.members()) {
             var command = stageCommand(member);
             steps.add(
-                    HostRepairSteps.step(
-                            member.name(), "stage", "", new Stage(this, member, command)));
+                    HostRepairSteps.step(member.name(), "stage", new Stage(this, member, command)));
         }
         shared.members()
                 .forEach(member -> steps.add(shared.on(member, "install", installCommand(member))));
@@ -219,7 +218,6 @@ record CertificateRepairPlan(HostRepairSteps shared, Optional<ClientIdentity> fr
                     HostRepairSteps.step(
                             Fingerprint.of(certificate()).shortForm(),
                             "pin",
-                            "",
                             new Pin(shared.service(), certificate())));
         }
         running().forEach(member -> steps.add(shared.restart(member)));

@@ -99,13 +99,15 @@ record HostRepairSteps(WayOut way, DiagnosisService service, ClusterDiagnosis di
                 .because(Phrase.of(snap ? "diagnosis.effect.snap" : "diagnosis.effect.instances"));
     }
 
-    static Step step(String subject, String action, String command, StepPlan.Task task) {
+    static Step step(String subject, String action, StepPlan.Task task) {
         return new Step(
-                subject, Phrase.of("diagnosis.step." + action), Phrase.verbatim(""), command, task);
+                subject, Phrase.of("diagnosis.step." + action), Phrase.verbatim(""), "", task);
     }
 
+    /// Returns a step that runs a command. The plan does not offer it for copying, since it suits
+    /// only one host and moment.
     Step on(MemberReading member, String action, String command) {
-        return step(member.name(), action, command, new Command(this, member, command));
+        return step(member.name(), action, new Command(this, member, command));
     }
 
     String run(MemberReading member, String command, String input) {
@@ -132,7 +134,7 @@ record HostRepairSteps(WayOut way, DiagnosisService service, ClusterDiagnosis di
 
     /// Returns the step that ends the plan if its reason has gone since the diagnosis.
     Step recheck() {
-        return step(subject(), "recheck", "", new Recheck(this));
+        return step(subject(), "recheck", new Recheck(this));
     }
 
     /// Returns the step that waits until these members are as `expected`, and otherwise tells why
@@ -141,7 +143,6 @@ record HostRepairSteps(WayOut way, DiagnosisService service, ClusterDiagnosis di
         return step(
                 subject(),
                 "readBack",
-                "",
                 new Return(this, members.stream().map(MemberReading::name).toList(), expected));
     }
 
