@@ -113,7 +113,7 @@ public final class ConnectOptions {
         return cluster;
     }
 
-    /// Opens the cluster read-only without waiting for a server, unless a token has to be redeemed.
+    /// Opens the cluster read-only even if no server answers, unless a token has to be redeemed.
     /// The caller closes it.
     ConnectedCluster openUnanswered(Invocation invocation) {
         if (token != null) {
@@ -123,7 +123,13 @@ public final class ConnectOptions {
         var connector = connector(invocation, book);
         var saved = found(invocation, via.resolving(connector), required()).connection();
         unlockKeys(new CommandLineLogin(connector, book), List.of(saved));
-        var connection = opened(invocation, via.applyTo(connector, saved).openUnanswered(saved));
+        var routed = via.applyTo(connector, saved);
+        // Without a pin, only the server can tell the certificate under which the host access is
+        // saved.
+        var connection =
+                saved.pin().isEmpty() && routed.open(saved) instanceof Opening.Opened(var answered)
+                        ? answered
+                        : opened(invocation, routed.openUnanswered(saved));
         connection.mark(new ConnectionMark(saved.mark().purpose(), true));
         return new ConnectedCluster(connection, "", connector, book);
     }

@@ -5,6 +5,7 @@ import dev.pileus.model.internal.diagnosis.ClusterDiagnosis;
 import dev.pileus.model.internal.diagnosis.DiagnosisService;
 import dev.pileus.model.internal.diagnosis.MemberDiagnosis;
 import dev.pileus.model.internal.diagnosis.causes.EvidenceTexts;
+import dev.pileus.model.internal.diagnosis.evidence.Roster;
 import dev.pileus.model.internal.diagnosis.report.ConsoleLog;
 import dev.pileus.model.internal.diagnosis.report.SupportReport;
 import dev.pileus.model.internal.text.SubstitutingWriter;
@@ -58,7 +59,10 @@ final class DiagnoseCommand extends ConsoleCommand {
     @Override
     protected int run(Invocation invocation) throws InterruptedException {
         var diagnosis = diagnose(invocation);
-        var shown = member.isEmpty() ? diagnosis.members() : List.of(require(member, diagnosis));
+        var shown =
+                member.isEmpty() || !knowsNames(diagnosis)
+                        ? diagnosis.members()
+                        : List.of(require(member, diagnosis));
         int status = status(diagnosis, shown);
         switch (format) {
             case TEXT ->
@@ -110,11 +114,17 @@ final class DiagnoseCommand extends ConsoleCommand {
                                             progress.show(DiagnosisText.progress(partial), -1);
                                         }
                                     });
-            access.members().forEach(name -> require(name, diagnosis));
+            if (knowsNames(diagnosis)) {
+                access.members().forEach(name -> require(name, diagnosis));
+            }
             return diagnosis;
         } finally {
             progress.clear();
         }
+    }
+
+    private static boolean knowsNames(ClusterDiagnosis diagnosis) {
+        return diagnosis.evidence().roster().source() != Roster.Source.ADDRESSES;
     }
 
     private static MemberDiagnosis require(String name, ClusterDiagnosis diagnosis) {

@@ -53,7 +53,8 @@ public record DaemonLog(List<Entry> entries, Instant readAt) {
                 entries.add(
                         new Entry(
                                 Optional.of(at),
-                                printable(fields.path("MESSAGE").asString("…")),
+                                printable(fields.path("MESSAGE").asString("…"))
+                                        .replaceFirst("^time=\"\\S+ ", ""),
                                 current));
             } catch (JacksonException cutOff) {
                 // A journal that was read only in part has no known end.
