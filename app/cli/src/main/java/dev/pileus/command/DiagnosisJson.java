@@ -66,7 +66,10 @@ record DiagnosisJson(Messages messages) {
         var log = entry.putArray("log");
         member.log(member.isFaulty() ? DiagnosisText.LOG_LINES : 0)
                 .forEach(line ->
-                        log.addObject().put("text", line.text()).put("current", line.current()));
+                        log.addObject()
+                                .put("text", line.text())
+                                .put("current", line.current())
+                                .put("at", line.at().map(DiagnosisJson::seconds).orElse(null)));
     }
 
     private static ObjectNode document(int status) {

@@ -79,6 +79,9 @@ record DiagnosisText(Invocation invocation) {
                                 + (entry.current()
                                         ? ""
                                         : text(Phrase.of("diagnosis.cli.earlier")) + " ")
+                                + entry.at()
+                                        .map(at -> invocation.messages().moments().at(at) + " ")
+                                        .orElse("")
                                 + entry.text());
             }
         }
