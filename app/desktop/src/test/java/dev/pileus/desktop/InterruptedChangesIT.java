@@ -70,9 +70,9 @@ class InterruptedChangesIT {
             stop("move", window, cluster, target);
 
             prepare("move", window, target);
-            window.awaitSaid("Its backups on the server will be deleted");
+            var run = review(window);
             cluster.pause(target);
-            window.click("#wizard-next");
+            window.click(run);
             window.awaitClickable("#cancel-work");
             cluster.killDaemon(target);
             window.awaitNotice("“books” was not moved.");
@@ -87,11 +87,21 @@ class InterruptedChangesIT {
         cluster.client("storage", "volume", "delete", "default", "books");
     }
 
+    /// Opens the plan of a move, which deletes the volume's backups, and returns the button that
+    /// runs it.
+    private static String review(LiveConsole window) {
+        window.awaitSaid("Its backups on the server will be deleted");
+        window.click("#wizard-next");
+        window.awaitSaid("Data of the backups of 1 volume may be lost.");
+        return "#plan-run";
+    }
+
     private static void stop(String change, LiveConsole window, RealCluster cluster, String target)
             throws IOException {
         prepare(change, window, target);
+        var run = change.equals("move") ? review(window) : "#wizard-next";
         try (var _ = cluster.pause(target)) {
-            window.click("#wizard-next");
+            window.click(run);
             assertThat(hindrances(window))
                     .containsOnly(Optional.of(Phrase.of("definitions.volumes.busy")));
             window.click("#cancel-work");
