@@ -80,6 +80,8 @@ class LimitedRightsIT {
                             "connect.rename",
                             "view.raft",
                             "cluster.diagnose",
+                            "cluster.report",
+                            "log.open",
                             "cluster.repair");
         }
     }
