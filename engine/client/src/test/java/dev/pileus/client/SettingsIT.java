@@ -64,7 +64,10 @@ class SettingsIT {
             for (var warning : warnings) {
                 client.warnings().acknowledge(warning.uuid());
             }
+            // Each heartbeat resolves the warning about a member that an earlier test has stopped
+            // again.
             assertThat(client.warnings().list())
+                    .filteredOn(warning -> !warning.type().equals("Offline cluster member"))
                     .allSatisfy(warning -> assertThat(warning.status()).isEqualTo("acknowledged"));
             warnings.stream()
                     .findFirst()
