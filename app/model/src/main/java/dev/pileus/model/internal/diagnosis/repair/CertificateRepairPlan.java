@@ -2,10 +2,8 @@ package dev.pileus.model.internal.diagnosis.repair;
 
 import dev.pileus.base.internal.ShellWords;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
-import dev.pileus.model.change.internal.HostChange;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.internal.diagnosis.ClusterDiagnosis;
 import dev.pileus.model.internal.diagnosis.DiagnosisService;
@@ -45,7 +43,7 @@ import java.util.function.Predicate;
 ///
 /// @param fresh the new certificate; empty if a member's is copied
 record CertificateRepairPlan(HostRepairSteps shared, Optional<ClientIdentity> fresh)
-        implements StepPlan, HostChange, Affecting {
+        implements WayOutPlan, Affecting {
 
     static Optional<WayOut> offer(ClusterDiagnosis diagnosis) {
         var evidence = diagnosis.evidence();

@@ -1,7 +1,5 @@
 package dev.pileus.model.internal.diagnosis.repair;
 
-import dev.pileus.model.change.StepPlan;
-import dev.pileus.model.change.internal.HostChange;
 import dev.pileus.model.internal.diagnosis.ClusterDiagnosis;
 import dev.pileus.model.internal.diagnosis.MemberDiagnosis;
 import dev.pileus.model.internal.diagnosis.causes.OutageCauses;
@@ -16,7 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// Starts a member's daemon, after a backup of the database that the start may migrate or cut.
-record DaemonStartPlan(HostRepairSteps shared) implements StepPlan, HostChange {
+record DaemonStartPlan(HostRepairSteps shared) implements WayOutPlan {
 
     /// Also offers a start after a cause that only the log tells, since the log does not show that
     /// it was mended.

@@ -2,8 +2,6 @@ package dev.pileus.model.internal.diagnosis.repair;
 
 import dev.pileus.api.Product;
 import dev.pileus.base.internal.ShellWords;
-import dev.pileus.model.change.StepPlan;
-import dev.pileus.model.change.internal.HostChange;
 import dev.pileus.model.internal.diagnosis.ClusterDiagnosis;
 import dev.pileus.model.internal.diagnosis.MemberDiagnosis;
 import dev.pileus.model.internal.diagnosis.causes.OutageCauses;
@@ -26,7 +24,7 @@ import java.util.stream.Stream;
 
 /// Ends an update's wait for dead members, by giving their rows the version of the others. They
 /// stay members, with their instances, and refuse to start until they have that version too.
-record UpdateContinuationPlan(HostRepairSteps shared) implements StepPlan, HostChange, Affecting {
+record UpdateContinuationPlan(HostRepairSteps shared) implements WayOutPlan, Affecting {
 
     /// Offers the way only if no member that is waited for shows a sign of life, to this computer
     /// or to a waiting host.
