@@ -331,6 +331,8 @@ final class MemberCard extends Pane {
                 nameHeight);
         address.resizeRelocate(right - addressWidth, 15, addressWidth, address.prefHeight(-1));
         tag.resizeRelocate(right + 6 - tagWidth, tagBelow ? 150 + extraHeight() : 10, tagWidth, 24);
+        // The roles come first; the menu and the inspector lead to the diagnosis too.
+        why.setVisible(why.isVisible() && badges.prefWidth(-1) + why.prefWidth(-1) <= innerWidth());
         badges.resizeRelocate(
                 LEFT,
                 compact ? 84 : 42,
