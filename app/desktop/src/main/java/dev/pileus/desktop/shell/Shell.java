@@ -360,7 +360,8 @@ public final class Shell {
             int demotion =
                     query.isEmpty()
                                     && shell.clusters().open().get().isPresent()
-                                    && ClusterMenu.leadsElsewhere(action)
+                                    && (ClusterMenu.leadsElsewhere(action)
+                                            || action.id().equals(OPEN_LOG))
                             ? 1
                             : 0;
             var byTitle = rest.distance(title.replace("…", ""));
