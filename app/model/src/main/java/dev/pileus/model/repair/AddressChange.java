@@ -11,7 +11,6 @@ import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.change.internal.HostChange;
 import dev.pileus.model.internal.effect.Affecting;
 import dev.pileus.model.internal.effect.Effect;
-import dev.pileus.model.internal.steps.RepairProgress;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;

@@ -13,7 +13,6 @@ import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.change.internal.HostChange;
 import dev.pileus.model.internal.effect.Affecting;
 import dev.pileus.model.internal.effect.Effect;
-import dev.pileus.model.internal.steps.RepairProgress;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
 import dev.pileus.model.repair.AnsweringMembers.Probes;
 import dev.pileus.model.store.ClusterImage;

@@ -1,9 +1,8 @@
 package dev.pileus.model.internal.diagnosis.repair;
 
 import dev.pileus.base.internal.ShellWords;
-import dev.pileus.client.ServerApi;
+import dev.pileus.client.Endpoint;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.internal.diagnosis.ClusterDiagnosis;
 import dev.pileus.model.internal.diagnosis.DiagnosisService;
@@ -17,6 +16,9 @@ import dev.pileus.model.internal.diagnosis.evidence.Roster;
 import dev.pileus.model.internal.effect.Affected;
 import dev.pileus.model.internal.effect.Affecting;
 import dev.pileus.model.internal.effect.Effect;
+import dev.pileus.model.internal.readback.ResultFinding;
+import dev.pileus.model.internal.steps.ContextTask;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.RollingRunner;
 import dev.pileus.model.store.ClusterImage;
@@ -26,6 +28,7 @@ import dev.pileus.model.text.Tone;
 import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.IdentityPem;
+import dev.pileus.trust.PemCertificates;
 import dev.pileus.trust.ServerCertificates;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -37,6 +40,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /// Puts one valid cluster certificate on the members through their hosts: the cluster's own if it
 /// is valid, and otherwise a new one. The key travels on standard input and output only.
@@ -136,6 +140,11 @@ record CertificateRepairPlan(HostRepairSteps shared, Optional<ClientIdentity> fr
     }
 
     @Override
+    public Optional<Remark> recheck() {
+        return shared.recheck();
+    }
+
+    @Override
     public String key() {
         return "diagnosis.certificate.";
     }
@@ -200,17 +209,16 @@ record CertificateRepairPlan(HostRepairSteps shared, Optional<ClientIdentity> fr
     /// nothing.
     @Override
     public List<Step> steps() {
-        var steps = new ArrayList<>(List.of(shared.recheck()));
         if (!obstacles().isEmpty()) {
-            return steps;
+            return List.of(finish(List.of()));
         }
+        var steps = new ArrayList<Step>();
         for (var member : shared.members()) {
             var command = stageCommand(member);
             steps.add(
                     HostRepairSteps.step(member.name(), "stage", new Stage(this, member, command)));
         }
-        shared.members()
-                .forEach(member -> steps.add(shared.on(member, "install", installCommand(member))));
+        shared.members().forEach(member -> steps.add(install(member)));
         if (isNewToClients()) {
             steps.add(
                     HostRepairSteps.step(
@@ -218,9 +226,15 @@ record CertificateRepairPlan(HostRepairSteps shared, Optional<ClientIdentity> fr
                             "pin",
                             new Pin(shared.service(), certificate())));
         }
-        running().forEach(member -> steps.add(shared.restart(member)));
-        steps.add(shared.readBack(shared.members(), new Installed(this)));
+        steps.add(finish(running()));
         return steps;
+    }
+
+    private Step finish(List<MemberReading> restarted) {
+        var commands =
+                restarted.stream()
+                        .collect(Collectors.toMap(member -> member, HostRepairSteps::restart));
+        return shared.finish("restart", commands, shared.members(), new Installed(this));
     }
 
     /// Keeps the old pair, and writes the new one beside it. `cluster.crt` may be a link to
@@ -235,9 +249,14 @@ record CertificateRepairPlan(HostRepairSteps shared, Optional<ClientIdentity> fr
                 .formatted(directory(member), folder());
     }
 
-    private static String installCommand(MemberReading member) {
-        return "cd %s && mv cluster.key.new cluster.key && mv cluster.crt.new cluster.crt"
-                .formatted(directory(member));
+    private Step install(MemberReading member) {
+        var withSerial = PemCertificates.text(List.of(certificate())).lines().toList().get(1);
+        return shared.on(
+                member,
+                "install",
+                "cd %s && mv cluster.key.new cluster.key && mv cluster.crt.new cluster.crt"
+                        .formatted(directory(member)),
+                "grep -qF %s %s/cluster.crt".formatted(withSerial, directory(member)));
     }
 
     private static String directory(MemberReading member) {
@@ -278,19 +297,26 @@ record CertificateRepairPlan(HostRepairSteps shared, Optional<ClientIdentity> fr
     }
 
     private record Stage(CertificateRepairPlan plan, MemberReading member, String command)
-            implements Task {
+            implements ContextTask {
         @Override
-        public void run(ServerApi server) {
+        public void run(StepContext context) {
             var pair = IdentityPem.of(plan.fresh.orElseGet(plan::fetch));
-            plan.shared.run(member, command, pair.certificate().strip() + "#" + pair.key().strip());
+            var input = pair.certificate().strip() + "#" + pair.key().strip();
+            plan.shared.run(member, command, input);
+            var compare =
+                    "cd %s && [ \"$(cat cluster.crt.new)#$(cat cluster.key.new)\" = \"$(cat)\" ]"
+                            .formatted(directory(member));
+            plan.shared.run(member, compare, input);
+            context.readBack().found(ResultFinding.holds());
         }
     }
 
     /// Makes this console expect the certificate, and keeps the host access, which is saved by
     /// certificate.
-    private record Pin(DiagnosisService service, X509Certificate certificate) implements Task {
+    private record Pin(DiagnosisService service, X509Certificate certificate)
+            implements ContextTask {
         @Override
-        public void run(ServerApi server) {
+        public void run(StepContext context) {
             var sources = service.sources();
             var connection = sources.connection();
             var next = Fingerprint.of(certificate);
@@ -307,6 +333,19 @@ record CertificateRepairPlan(HostRepairSteps shared, Optional<ClientIdentity> fr
             } catch (IOException unwritable) {
                 throw new FailedException(Phrase.of("opening.notSaved", unwritable.toString()));
             }
+            // A remote of the stock client is not among the saved connections, and keeps its pin.
+            boolean kept =
+                    connection.api().firstEndpoint() instanceof Endpoint.Unix
+                            || sources.book().connections().stream()
+                                    .anyMatch(entry -> entry.pin().equals(Optional.of(next)));
+            context.readBack()
+                    .found(
+                            kept
+                                    ? ResultFinding.holds()
+                                    : ResultFinding.noted(
+                                            Phrase.of(
+                                                    "diagnosis.certificate.unsaved",
+                                                    next.shortForm())));
             if (saved.isPresent()
                     && sources.connector().openUnanswered(connection.current())
                             instanceof Opening.Opened(var renewed)) {

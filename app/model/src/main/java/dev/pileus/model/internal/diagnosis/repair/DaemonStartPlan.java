@@ -11,6 +11,8 @@ import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Starts a member's daemon, after a backup of the database that the start may migrate or cut.
@@ -58,6 +60,11 @@ record DaemonStartPlan(HostRepairSteps shared) implements WayOutPlan {
     }
 
     @Override
+    public Optional<Remark> recheck() {
+        return shared.recheck();
+    }
+
+    @Override
     public String key() {
         return "diagnosis.start.";
     }
@@ -101,16 +108,10 @@ record DaemonStartPlan(HostRepairSteps shared) implements WayOutPlan {
     @Override
     public List<Step> steps() {
         var member = member();
+        var start = member.state().flatMap(HostState::unit).orElseThrow().startCommand();
         return List.of(
-                shared.recheck(),
-                shared.on(
-                        member,
-                        "backUp",
-                        HostRepairSteps.commands(member).backUp(shared.archive())),
-                shared.on(
-                        member,
-                        "start",
-                        member.state().flatMap(HostState::unit).orElseThrow().startCommand()),
-                shared.readBack(List.of(member), MemberDiagnosis::isBack));
+                shared.backUp(member),
+                shared.finish(
+                        "start", Map.of(member, start), List.of(member), MemberDiagnosis::isBack));
     }
 }

@@ -2,7 +2,7 @@ package dev.pileus.model.internal.diagnosis.repair;
 
 import dev.pileus.base.internal.Deadline;
 import dev.pileus.base.internal.Retry;
-import dev.pileus.client.ServerApi;
+import dev.pileus.base.internal.ShellWords;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Step;
@@ -25,6 +25,7 @@ import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -106,19 +107,36 @@ record HostRepairSteps(WayOut way, DiagnosisService service, ClusterDiagnosis di
 
     /// Returns a step that runs a command. The plan does not offer it for copying, since it suits
     /// only one host and moment.
-    Step on(MemberReading member, String action, String command) {
-        return step(member.name(), action, new Command(this, member, command));
+    ///
+    /// @param check a command that succeeds if the first has had its effect
+    Step on(MemberReading member, String action, String command, String check) {
+        return step(member.name(), action, new Command(this, member, command, check));
+    }
+
+    Step backUp(MemberReading member) {
+        var commands = commands(member);
+        var backUp =
+                member.state().orElseThrow().isStopped()
+                        ? commands.backUp(archive())
+                        : commands.backUpRunning(archive());
+        return on(
+                member,
+                "backUp",
+                backUp,
+                "tar -tzf %s database/local.db"
+                        .formatted(ShellWords.quoted(commands.stateDirectory() + "/" + archive())));
     }
 
     String run(MemberReading member, String command, String input) {
         return service.hosts().run(member.member(), command, input, COMMAND_TIMEOUT);
     }
 
-    /// Restarts a daemon. One that serves is never killed, since it may be finishing operations.
-    Step restart(MemberReading member) {
+    /// Returns the command that restarts a daemon. One that serves is never killed, since it may be
+    /// finishing operations.
+    static String restart(MemberReading member) {
         var unit = member.state().flatMap(HostState::unit).orElseThrow();
         boolean patient = member.version().isPresent() || unit.isSnap();
-        return on(member, "restart", patient ? unit.restartCommand() : forcedRestart(unit));
+        return patient ? unit.restartCommand() : forcedRestart(unit);
     }
 
     /// Ends a daemon that outlasts its restart by 15 s; Incus ignores SIGTERM while it waits for a
@@ -132,24 +150,39 @@ record HostRepairSteps(WayOut way, DiagnosisService service, ClusterDiagnosis di
                 .formatted(unit.name(), unit.restartCommand());
     }
 
-    /// Returns the step that ends the plan if its reason has gone since the diagnosis.
-    Step recheck() {
-        return step(subject(), "recheck", new Recheck(this));
+    /// Returns how the cluster differs now, if the reason for the plan has gone.
+    Optional<Remark> recheck() {
+        var now = again();
+        return way.isOfferedBy(now)
+                        && now.evidence().certificate().equals(diagnosis.evidence().certificate())
+                ? Optional.empty()
+                : Optional.of(
+                        new Remark(
+                                Tone.DANGER,
+                                Phrase.of("diagnosis.changed"),
+                                now.summary().sentences()));
     }
 
-    /// Returns the step that waits until these members are as `expected`, and otherwise tells why
-    /// they are not.
-    Step readBack(List<MemberReading> members, Predicate<MemberDiagnosis> expected) {
+    /// Returns the last step, which runs a command on some hosts and waits until `members` are as
+    /// `expected`. Otherwise it tells why they are not.
+    Step finish(
+            String action,
+            Map<MemberReading, String> commands,
+            List<MemberReading> members,
+            Predicate<MemberDiagnosis> expected) {
+        var names = members.stream().map(MemberReading::name).toList();
+        var hosts =
+                commands.isEmpty()
+                        ? names
+                        : commands.keySet().stream().map(MemberReading::name).sorted().toList();
         return step(
-                subject(),
-                "readBack",
-                new Return(this, members.stream().map(MemberReading::name).toList(), expected));
+                subject(hosts),
+                commands.isEmpty() ? "readBack" : action,
+                new Return(this, commands, names, expected));
     }
 
-    private String subject() {
-        return way.members().size() > 3
-                ? way.members().getFirst() + ", …"
-                : String.join(", ", way.members());
+    private static String subject(List<String> names) {
+        return names.size() > 3 ? names.getFirst() + ", …" : String.join(", ", names);
     }
 
     private ClusterDiagnosis again() {
@@ -161,33 +194,26 @@ record HostRepairSteps(WayOut way, DiagnosisService service, ClusterDiagnosis di
         }
     }
 
-    private record Command(HostRepairSteps steps, MemberReading member, String command)
-            implements StepPlan.Task {
+    private record Command(
+            HostRepairSteps steps, MemberReading member, String command, String check)
+            implements ContextTask {
         @Override
-        public void run(ServerApi server) {
+        public void run(StepContext context) {
             steps.run(member, command, "");
-        }
-    }
-
-    private record Recheck(HostRepairSteps steps) implements StepPlan.Task {
-        @Override
-        public void run(ServerApi server) {
-            var now = steps.again();
-            if (!steps.way.isOfferedBy(now)
-                    || !now.evidence()
-                            .certificate()
-                            .equals(steps.diagnosis.evidence().certificate())) {
-                throw new FailedException(
-                        Phrase.of("diagnosis.changed"), now.summary().sentences());
-            }
+            steps.run(member, check, "");
+            context.readBack().found(ResultFinding.holds());
         }
     }
 
     private record Return(
-            HostRepairSteps steps, List<String> members, Predicate<MemberDiagnosis> expected)
+            HostRepairSteps steps,
+            Map<MemberReading, String> commands,
+            List<String> members,
+            Predicate<MemberDiagnosis> expected)
             implements ContextTask {
         @Override
         public void run(StepContext context) {
+            commands.forEach((member, command) -> steps.run(member, command, ""));
             var deadline = Deadline.in(RETURN_TIMEOUT);
             var last = Outlook.PENDING;
             ClusterDiagnosis now;

@@ -18,6 +18,7 @@ import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -77,6 +78,11 @@ record UpdateContinuationPlan(HostRepairSteps shared) implements WayOutPlan, Aff
     /// left.
     private Optional<String> patch() {
         return host().state().flatMap(HostState::patch);
+    }
+
+    @Override
+    public Optional<Remark> recheck() {
+        return shared.recheck();
     }
 
     @Override
@@ -141,39 +147,34 @@ record UpdateContinuationPlan(HostRepairSteps shared) implements WayOutPlan, Aff
 
     @Override
     public List<Step> steps() {
+        var host = host();
+        var steps = new ArrayList<>(List.of(shared.backUp(host)));
         if (!obstacles().isEmpty()) {
-            return List.of(shared.recheck());
+            return steps;
         }
-        var commands = HostRepairSteps.commands(host());
+        var commands = HostRepairSteps.commands(host);
         var directory = ShellWords.quotedIfNeeded(commands.stateDirectory());
         var statement = ShellWords.quoted(statement());
-        var steps =
-                new ArrayList<>(
-                        List.of(
-                                shared.recheck(),
-                                shared.on(
-                                        host(),
-                                        "backUp",
-                                        commands.backUpRunning(shared.archive()))));
-        if (needsRestart()) {
-            if (patch().isEmpty()) {
-                steps.add(
-                        shared.on(
-                                host(),
-                                "exempt",
-                                "(set -C; printf '%%s;\\n' %s > %s/database/patch.global.sql)"
-                                        .formatted(statement, directory)));
-            }
-            steps.add(shared.restart(host()));
-        } else {
+        if (needsRestart() && patch().isEmpty()) {
+            var file = directory + "/database/patch.global.sql";
             steps.add(
                     shared.on(
-                            host(),
+                            host,
                             "exempt",
-                            "%s sql global %s --state-dir %s"
-                                    .formatted(commands.admin(), statement, directory)));
+                            "(set -C; printf '%%s;\\n' %s > %s)".formatted(statement, file),
+                            "grep -qF %s %s".formatted(statement, file)));
         }
-        steps.add(shared.readBack(waiting(shared.diagnosis()).toList(), MemberDiagnosis::isUp));
+        var last =
+                needsRestart()
+                        ? HostRepairSteps.restart(host)
+                        : "%s sql global %s --state-dir %s"
+                                .formatted(commands.admin(), statement, directory);
+        steps.add(
+                shared.finish(
+                        needsRestart() ? "restart" : "exempt",
+                        Map.of(host, last),
+                        waiting(shared.diagnosis()).toList(),
+                        MemberDiagnosis::isUp));
         return steps;
     }
 

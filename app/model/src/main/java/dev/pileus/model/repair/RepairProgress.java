@@ -1,4 +1,4 @@
-package dev.pileus.model.internal.steps;
+package dev.pileus.model.repair;
 
 import dev.pileus.model.change.PlanSheet.State;
 import dev.pileus.model.change.PlannedChange.Outcome;
@@ -13,7 +13,7 @@ import java.util.List;
 /// that point thus repeats all steps, and stops again any daemon that was started in between.
 ///
 /// @param change the step that changes the database
-public record RepairProgress(Progress progress, Step change) implements Progress {
+record RepairProgress(Progress progress, Step change) implements Progress {
     @Override
     public void tell(Phrase what, double share) {
         progress.tell(what, share);
@@ -34,13 +34,13 @@ public record RepairProgress(Progress progress, Step change) implements Progress
         return progress.isDone(change) && progress.isDone(row);
     }
 
-    public static boolean isDone(Outcome outcome, Step step) {
+    static boolean isDone(Outcome outcome, Step step) {
         return State.DONE.equals(outcome.states().get(step));
     }
 
     /// Appends sentences on the state of the daemons to the headline of the outcome's first remark,
     /// since a notification shows only that remark.
-    public static Outcome saying(Outcome outcome, List<Phrase> state) {
+    static Outcome saying(Outcome outcome, List<Phrase> state) {
         var remarks = new ArrayList<>(outcome.remarks());
         var first = remarks.getFirst();
         var sentences = new ArrayList<>(state);
