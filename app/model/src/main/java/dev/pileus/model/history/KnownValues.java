@@ -1,7 +1,6 @@
 package dev.pileus.model.history;
 
 import dev.pileus.api.Json;
-import dev.pileus.model.internal.text.SecretFilter;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collection;
