@@ -14,8 +14,7 @@ public record Affected(Type type, String name) {
         VOLUME,
         SNAPSHOT,
         BACKUP,
-        /// The backups that a server may hold of one volume.
-        VOLUME_BACKUPS,
+
         IMAGE,
         POOL,
         DISK,
@@ -27,7 +26,10 @@ public record Affected(Type type, String name) {
         MEMBER,
         DATABASE,
         /// A profile, a project, or another set of settings.
-        DEFINITION;
+        DEFINITION,
+        /// The backups that a server may hold of one volume. They are counted last, where "the
+        /// backups of" covers nothing else.
+        VOLUME_BACKUPS;
 
         public Affected named(String name) {
             return new Affected(this, name);
