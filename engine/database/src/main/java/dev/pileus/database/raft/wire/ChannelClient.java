@@ -80,8 +80,10 @@ final class ChannelClient {
         try {
             writer.write(frame, timeout);
         } catch (IOException e) {
+            // The reader may have closed the channel since the call began.
+            var failure = open ? e : lost();
             close();
-            throw e;
+            throw failure;
         }
     }
 
