@@ -184,7 +184,10 @@ class SeparateHostsIT {
             hosts.host("srv-b").powerOff();
             hosts.host("srv-c").powerOff();
             try (var _ = new OutageWatch(window, "srv-b", "srv-c")) {
-                window.awaitSaid("Quorum lost");
+                window.awaitSaid("Nothing can be changed: srv-b, srv-c are down");
+                // A crowded top bar shows the pill's brief form.
+                waiting("the lost quorum")
+                        .until(() -> window.says("Quorum lost") || window.says("Lost · 1 of 3"));
                 window.run("cluster.repair");
                 window.choose("#repair-member", "srv-a");
                 window.click("#repair-way-ssh");
