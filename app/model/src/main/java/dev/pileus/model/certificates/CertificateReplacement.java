@@ -90,7 +90,7 @@ public final class CertificateReplacement {
             ClientIdentity next,
             List<MemberImage> members) {
         var now = next.fingerprint();
-        expect.accept(Set.of(before, now));
+        expect.accept(Set.copyOf(List.of(before, now)));
         try {
             var pem = IdentityPem.of(next);
             server.cluster().replaceCertificate(pem.certificate(), pem.key());
