@@ -37,7 +37,8 @@ import picocli.CommandLine.TypeConversionException;
             PlanCommand.Restore.class,
             PlanCommand.Remove.class,
             PlanCommand.Move.class,
-            PlanCommand.Balance.class
+            PlanCommand.Balance.class,
+            PlanCertificateCommand.class
         })
 final class PlanCommand {
     @Option(

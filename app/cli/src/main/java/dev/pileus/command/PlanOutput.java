@@ -1,5 +1,6 @@
 package dev.pileus.command;
 
+import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Planner;
@@ -9,6 +10,8 @@ import dev.pileus.model.planfile.PlanFormat;
 import dev.pileus.model.planfile.PlannedCluster;
 import dev.pileus.model.planfile.internal.PlanFiles;
 import dev.pileus.model.text.Phrase;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -29,6 +32,19 @@ final class PlanOutput {
     /// Returns whether the plan file goes to the standard output, where nothing else may.
     boolean isPiped() {
         return output != null && output.toString().equals("-");
+    }
+
+    /// Fails if saving the plan would overwrite a file that the plan needs.
+    void protect(Path input) {
+        try {
+            if (output != null && Files.exists(output) && Files.isSameFile(output, input)) {
+                throw new CommandFailure(
+                        Phrase.of("command.plan.overwrites", input.toString()),
+                        CommandFailure.USAGE);
+            }
+        } catch (IOException unreadable) {
+            throw new CommandFailure(ErrorTexts.of(unreadable));
+        }
     }
 
     /// Prints a request's plan, and saves it if the option is given. Returns the exit status.

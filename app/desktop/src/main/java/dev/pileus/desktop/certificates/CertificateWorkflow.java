@@ -19,10 +19,11 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.exports.TypedPath;
 import dev.pileus.model.internal.briefing.PlanEffects;
+import dev.pileus.model.internal.certificates.ClusterCertificateRequest;
 import dev.pileus.model.internal.effect.Briefing;
+import dev.pileus.model.internal.planning.PlanFacts;
+import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.plan.StockCommands;
-import dev.pileus.model.request.ClusterRequest;
-import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -31,7 +32,6 @@ import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.IdentityException;
 import dev.pileus.trust.IdentityFiles;
-import dev.pileus.trust.IdentityPem;
 import dev.pileus.trust.PemCertificates;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -60,7 +60,6 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
     private final ClusterConnection connection;
     private final ConnectServices services;
     private final StockCommands commands;
-    private final PlanningContext planning;
 
     /// Whether the wizard has a check box that confirms a change to a production cluster. If so,
     /// the box must be ticked to continue.
@@ -104,7 +103,7 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
         this.connection = context.connection();
         this.services = services;
         this.commands = context.commands();
-        this.planning = context.planning();
+
         this.asksAboutProduction = context.plans().productionQuestion().isPresent();
         watch(List.of(way, certificateFile, keyFile));
         observe(cluster);
@@ -195,19 +194,31 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
     }
 
     List<Remark> obstacles(Page.Check page) {
-        return plan(page, _ -> {}).obstacles();
+        return preview(page).obstacles();
     }
 
     /// Returns what the replacement does to other clients. The checks stand for the plan's remarks.
     Briefing effects(Page.Check page, Messages messages) {
-        return Briefing.of(PlanEffects.of(plan(page, _ -> {}), image()), List.of(), messages);
+        return Briefing.of(PlanEffects.of(preview(page), image()), List.of(), messages);
     }
 
-    private PlannedChange plan(Page.Check page, Consumer<Map<String, Presented>> presented) {
-        var client = new CertificateChange.Client(services.time(), connection::expect, presented);
-        return new ClusterRequest.ReplaceCertificate(
-                        Fingerprint.of(page.now()), IdentityPem.of(page.next()))
-                .plan(image(), planning.withCertificateClient(client));
+    private PlannedChange preview(Page.Check page) {
+        return plan(page, _ -> {}, _ -> {});
+    }
+
+    /// Plans to install the pair that the page shows, without reading its files again.
+    private PlannedChange plan(
+            Page.Check page, Consumer<Map<String, Presented>> presented, Consumer<String> unsaved) {
+        var request =
+                new ClusterCertificateRequest(page.next().fingerprint().hex(), Optional.empty());
+        var facts =
+                request.facts(
+                        PlanFacts.of(image(), commands.remote()),
+                        page.next(),
+                        new CertificateChange.Client(
+                                services.time(), connection::expect, presented),
+                        (before, chain) -> unsaved.accept(remember(before, chain)));
+        return Planner.plan(request, facts);
     }
 
     @Override
@@ -257,7 +268,8 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
         var before = Fingerprint.of(page.now());
         var next = page.next();
         var presented = new LinkedHashMap<String, Presented>();
-        var plan = plan(page, presented::putAll);
+        var unsaved = new StringBuilder();
+        var plan = plan(page, presented::putAll, unsaved::append);
         var consent = asksAboutProduction ? Consent.to(plan).onProduction() : Consent.to(plan);
         newAttempt();
         await(
@@ -272,8 +284,11 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
                             throw failure;
                         }
                     }
-                    var unsaved = remember(before, next.chain());
-                    return new Page.Done(next, presented, remotesThatExpect(before), unsaved);
+                    var outdated =
+                            before.equals(next.fingerprint())
+                                    ? List.<Remote>of()
+                                    : remotesThatExpect(before);
+                    return new Page.Done(next, presented, outdated, unsaved.toString());
                 },
                 this::show);
     }
@@ -304,11 +319,13 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
         if (failure instanceof StepPlan.FailedException refused) {
             return new WizardError(refused.words(), "", Phrase.of("certificate.fail.unsent"));
         }
+        if (failure instanceof IdentityException unusable) {
+            var reason = ClusterCertificateRequest.explain(unusable);
+            return new WizardError(
+                    reason.headline(), WizardError.wordsOf(failure), reason.detail());
+        }
         var advice =
                 switch (failure) {
-                    case IdentityException.PassphraseProtected _ -> "passphrase";
-                    case IdentityException.Mismatched _ -> "mismatched";
-                    case IdentityException _ -> "file";
                     case ClientException other
                             when other.failure() instanceof Failure.UntrustedServer ->
                             "changed";

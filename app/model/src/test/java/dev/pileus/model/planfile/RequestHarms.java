@@ -14,7 +14,7 @@ final class RequestHarms {
             CHANGE put-back
             OUTAGE access-revoke-client cluster-replace-certificate config-of-instance
             OUTAGE instance-change-power-freeze instance-change-power-stop member-evacuate-stop
-            OUTAGE config-of-profile
+            OUTAGE certificate config-of-profile
             CHANGE balance copy-to-pool
             INTERRUPTION copy-to-project instance-change-power-restart
             INTERRUPTION instance-move member-evacuate member-restore transfer

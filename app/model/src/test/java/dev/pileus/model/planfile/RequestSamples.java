@@ -5,6 +5,7 @@ import dev.pileus.model.certificates.CertificateChange;
 import dev.pileus.model.certificates.CertificateReplacement;
 import dev.pileus.model.internal.apart.edit.ApartRequest;
 import dev.pileus.model.internal.balance.moves.BalanceRequest;
+import dev.pileus.model.internal.certificates.ClusterCertificateRequest;
 import dev.pileus.model.internal.forms.TagRequest;
 import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.planning.PlanRequest;
@@ -14,6 +15,7 @@ import dev.pileus.model.request.ClusterRequest;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.trust.Fingerprint;
+import dev.pileus.trust.IdentityFiles;
 import dev.pileus.trust.IdentityPem;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,6 +64,7 @@ final class RequestSamples {
     static List<Sample> all(Path folder) throws IOException {
         var all = new ArrayList<>(released(folder));
         all.add(certificate());
+        all.add(certificateFiles(folder));
         all.add(balance());
         all.add(apart());
         all.add(tags());
@@ -122,6 +125,17 @@ final class RequestSamples {
                 PlanFacts.of(image, ""),
                 Set.of("m2", "m3"),
                 true);
+    }
+
+    private static Sample certificateFiles(Path folder) throws IOException {
+        var image = SamplePlans.image(SamplePlans.scene().certificate("client", "laptop"));
+        var next = CertificateReplacement.generate(image, SamplePlans.CLOCK, new SecureRandom());
+        var files = IdentityFiles.named(folder.resolve("pair"), "cluster");
+        files.save(next);
+        var request = ClusterCertificateRequest.of(files.certificate(), files.key());
+        var client = new CertificateChange.Client(SamplePlans.CLOCK, _ -> {}, _ -> {});
+        var facts = request.facts(PlanFacts.of(image, ""), next, client, (_, _) -> {});
+        return new Sample("certificate", request, facts, Set.of("m1", "m2", "m3"), true);
     }
 
     private static Sample certificate() {

@@ -14,7 +14,11 @@ import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
+import dev.pileus.model.internal.certificates.ClusterCertificateRequest;
+import dev.pileus.model.internal.planning.PlanFacts;
+import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.plan.Scene;
+import dev.pileus.model.planfile.SamplePlans;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.trust.ClientCertificates;
@@ -27,6 +31,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -119,6 +124,36 @@ class CertificateRequestTest {
                     .isInstanceOf(ClientException.class);
         }
         assertThat(expected).containsExactly(Set.of(BEFORE, GOOD.fingerprint()), Set.of(BEFORE));
+    }
+
+    @Test
+    void aStandaloneServerIsRefused() {
+        assertThat(planWithPins(incus().standalone(), new ArrayList<>()).obstacles())
+                .containsExactly(Remark.danger("certificate.stop.standalone"));
+    }
+
+    @Test
+    void aRefusalByTheServerLeavesTheSavedPins() throws Exception {
+        var unpinned = new ArrayList<Fingerprint>();
+        var plan = planWithPins(incus(), unpinned);
+        try (var server = Script.start().refuses("/1.0/cluster/certificate", 400, "no");
+                var client = server.client()) {
+            var runner = new PlanRunner(client, () -> ConnectionMark.NONE);
+            assertThatThrownBy(() -> runner.runOrThrow(plan, Consent.to(plan)))
+                    .isInstanceOf(ClientException.class);
+        }
+        assertThat(unpinned).isEmpty();
+    }
+
+    private PlannedChange planWithPins(Scene scene, List<Fingerprint> unpinned) {
+        var request = new ClusterCertificateRequest(GOOD.fingerprint().hex(), Optional.empty());
+        return Planner.plan(
+                request,
+                request.facts(
+                        PlanFacts.of(SamplePlans.image(scene), ""),
+                        GOOD,
+                        context(NOW).certificateClient().orElseThrow(),
+                        (before, _) -> unpinned.add(before)));
     }
 
     @Test

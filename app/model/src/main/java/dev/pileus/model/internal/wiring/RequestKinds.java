@@ -7,6 +7,7 @@ import dev.pileus.model.internal.backup.proof.BackupProof;
 import dev.pileus.model.internal.backup.putback.PutBackRequest;
 import dev.pileus.model.internal.backup.restore.RestoreRequest;
 import dev.pileus.model.internal.balance.moves.BalanceRequest;
+import dev.pileus.model.internal.certificates.ClusterCertificateRequest;
 import dev.pileus.model.internal.edits.ResourceRequest;
 import dev.pileus.model.internal.forms.FieldEdit;
 import dev.pileus.model.internal.forms.TagRequest;
@@ -34,6 +35,7 @@ public final class RequestKinds {
                     VolumeTransferRequest.class,
                     ApartRequest.class,
                     BalanceRequest.class,
+                    ClusterCertificateRequest.class,
                     TagRequest.class,
                     FieldEdit.class, // forms
                     ResourceRequest.class); // every ResourceKind
