@@ -89,7 +89,7 @@ record CertificatePlan(
         }
         remarks.add(
                 new Remark(
-                        Tone.CAUTION,
+                        Tone.NEUTRAL,
                         Phrase.of("certificate.plan.clients"),
                         Phrase.of("certificate.plan.clients.detail", next.hex())));
         return new Outcome(true, remarks, outcome.states(), outcome.followUp());
