@@ -17,12 +17,21 @@ import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealIncus;
 import dev.pileus.testkit.RealPileus;
+import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.Fingerprint;
+import dev.pileus.trust.IdentityFiles;
+import dev.pileus.trust.ServerCertificates;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -120,6 +129,74 @@ class CommandsIT {
     @RealIncus
     void findsAKilledMemberOfIncus(IncusCluster cluster) {
         findsAKilledMember(cluster);
+    }
+
+    @Test
+    @RealPileus
+    void replacesTheCertificateOfOurEngine(PileusCluster cluster) throws IOException {
+        replacesTheCertificate(cluster);
+    }
+
+    @Test
+    @RealIncus
+    void replacesTheCertificateOfIncus(IncusCluster cluster) throws IOException {
+        replacesTheCertificate(cluster);
+    }
+
+    private void replacesTheCertificate(RealCluster cluster) throws IOException {
+        var console = new SavedClusters(directory, directory);
+        console.connect("prod", cluster);
+        var before = cluster.fingerprint();
+        var maker = new ServerCertificates(Clock.systemUTC(), new SecureRandom());
+        var next = maker.create(List.of("m1", "m2", "m3"), Set.of());
+        var other = maker.create(List.of("m1", "m2", "m3"), Set.of());
+        var files = IdentityFiles.named(directory.resolve("pair"), "cluster");
+        files.save(next);
+        String[] plan = {
+            "plan",
+            "certificate",
+            "--cert=" + files.certificate(),
+            "--key=" + files.key(),
+            "--connect=prod",
+            "-o",
+            file()
+        };
+        var planned = succeeds(plan);
+
+        files.save(other);
+        assertThat(console.run(3, "apply", file(), "--yes")).contains("holds another certificate");
+        files.save(
+                new ClientIdentity(List.of(next.certificate(), other.certificate()), next.key()));
+        assertThat(console.run(3, "apply", file(), "--yes")).contains(other.fingerprint().hex());
+        Files.delete(files.key());
+        assertThat(console.run(3, "apply", file(), "--yes")).contains("cluster.key: no such file");
+        assertThat(cluster.fingerprint()).isEqualTo(before);
+
+        files.save(next);
+        var applied = succeeds("apply", file(), "--yes");
+
+        assertThat(applied).contains("servercerts/REMOTE.crt", next.fingerprint().hex());
+        assertThat(cluster.fingerprint()).isEqualTo(next.fingerprint().hex());
+        assertThat(ConnectionBook.in(directory).named("prod").orElseThrow().pin())
+                .contains(next.fingerprint());
+        var secret = Files.readAllLines(files.key()).get(2);
+        assertThat(planned + applied).doesNotContain(secret);
+        assertThat(filesContaining(secret)).containsExactly(files.key());
+
+        assertThat(succeeds(plan)).contains("already presents this certificate");
+        assertThat(succeeds("apply", file(), "--yes")).doesNotContain("servercerts");
+    }
+
+    private List<Path> filesContaining(String text) throws IOException {
+        var found = new ArrayList<Path>();
+        try (var paths = Files.walk(directory)) {
+            for (var path : paths.filter(Files::isRegularFile).toList()) {
+                if (Files.readString(path, StandardCharsets.ISO_8859_1).contains(text)) {
+                    found.add(path);
+                }
+            }
+        }
+        return found;
     }
 
     private void evacuatesOnce(RealCluster cluster) {
