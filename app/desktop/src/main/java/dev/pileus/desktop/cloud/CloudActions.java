@@ -13,9 +13,11 @@ import dev.pileus.model.cloud.CloudTarget;
 import dev.pileus.model.cloud.LookupSource;
 import dev.pileus.model.cloud.ServerSearch;
 import dev.pileus.model.connections.Target;
+import dev.pileus.model.internal.microcloud.MicroCloud;
 import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
 import java.util.function.Consumer;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
@@ -64,6 +66,8 @@ public final class CloudActions {
                                         entity instanceof Entity.Console
                                                 && context.image().cluster().enabled(),
                                 _ -> context.open(close -> workflow(target, close, _ -> {})))
+                        .unless(_ ->
+                                MicroCloud.joinObstacle(context.image()).map(Remark::sentences))
                         .needs(Right.ADMINISTER));
     }
 

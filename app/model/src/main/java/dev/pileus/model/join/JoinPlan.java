@@ -10,6 +10,7 @@ import dev.pileus.model.connections.Connector;
 import dev.pileus.model.internal.effect.Affected;
 import dev.pileus.model.internal.effect.Affecting;
 import dev.pileus.model.internal.effect.Effect;
+import dev.pileus.model.internal.microcloud.MicroCloud;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.stored.StoredObjects;
@@ -90,7 +91,7 @@ record JoinPlan(String key, String name, Task task, List<Remark> obstacles, bool
         }
         return image.member(name).isPresent()
                 ? List.of(Remark.danger("join.name.taken", name))
-                : List.of();
+                : MicroCloud.joinObstacle(image).stream().toList();
     }
 
     @Override

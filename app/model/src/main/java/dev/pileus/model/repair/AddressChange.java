@@ -11,10 +11,12 @@ import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.change.internal.HostChange;
 import dev.pileus.model.internal.effect.Affecting;
 import dev.pileus.model.internal.effect.Effect;
+import dev.pileus.model.internal.microcloud.MicroCloud;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -182,8 +184,11 @@ public record AddressChange(
             implements Task, Affecting {
         @Override
         public List<Effect> effects(ClusterImage image) {
-            return RepairEffects.ofStop(
-                    commands, members.stream().map(MovingMember::name).toList());
+            var names = members.stream().map(MovingMember::name).toList();
+            var effects = new ArrayList<>(RepairEffects.ofStop(commands, names));
+            effects.addAll(
+                    MicroCloud.ofRepair(image, commands.product(), "microcloud.repair.addresses"));
+            return effects;
         }
 
         @Override

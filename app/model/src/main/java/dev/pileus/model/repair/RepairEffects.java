@@ -3,6 +3,7 @@ package dev.pileus.model.repair;
 import dev.pileus.model.internal.effect.Affected;
 import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.effect.Effect.Kind;
+import dev.pileus.model.internal.microcloud.MicroCloud;
 import dev.pileus.model.internal.state.OutageFacts;
 import dev.pileus.model.internal.ties.LocalVolume;
 import dev.pileus.model.internal.ties.RootDisks;
@@ -25,6 +26,11 @@ final class RepairEffects {
         effects.add(
                 Effect.of(Kind.DATA_LOST, Affected.DATABASE, "repair.effect.latest")
                         .certainIf(false));
+        effects.addAll(
+                MicroCloud.ofRepair(
+                        diagnosis.image(),
+                        survivor.commands().product(),
+                        "microcloud.repair.quorum"));
         return effects;
     }
 

@@ -1,6 +1,7 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.api.Instance;
+import dev.pileus.model.internal.microcloud.MicroCloud;
 import dev.pileus.model.internal.readiness.ReadinessCheck;
 import dev.pileus.model.plan.FailureImpact;
 import dev.pileus.model.rolling.HostAccess.Way;
@@ -43,6 +44,7 @@ record PlanNotes(RollingRequest request, ClusterImage image, String socketMember
         }
         if (job.updates()) {
             texts.add(Phrase.of("rollingrun.caution.update"));
+            MicroCloud.updateCaution(image).ifPresent(texts::add);
             if (!request.phases().contains(Phase.BACKUP)) {
                 texts.add(Phrase.of("rollingrun.caution.noBackup"));
             }

@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Product;
 import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.internal.briefing.Briefings;
+import dev.pileus.model.plan.Scene;
+import dev.pileus.model.plan.Software;
 import dev.pileus.model.repair.RaftMembers.Holder;
+import dev.pileus.model.store.ClusterImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -185,6 +189,22 @@ class AddressChangeTest {
                     .map(Holder::address)
                     .containsExactly("[fd00::1]:1", "[fd00::2]:2", "m3:3");
         }
+    }
+
+    @Test
+    void warnsOfAMicroCloudUnlessTheClusterIsKnownToBeNone() {
+        var scene = Scene.of(Software.LXD_6_9, "m1", "m2", "m3");
+
+        assertThat(effects(Product.LXD, scene.image())).doesNotContain("MicroCloud");
+        assertThat(effects(Product.INCUS, ClusterImage.nothing())).doesNotContain("MicroCloud");
+        assertThat(effects(Product.LXD, ClusterImage.nothing()))
+                .contains("If this cluster is a MicroCloud");
+        assertThat(effects(Product.LXD, scene.config("user.microcloud", "2.1.1").image()))
+                .contains("This cluster is a MicroCloud", "keep the old addresses");
+    }
+
+    private String effects(Product product, ClusterImage image) {
+        return String.join("\n", Briefings.effects(plan(product), image));
     }
 
     private static long edits(StandInHost host) throws IOException {

@@ -17,6 +17,7 @@ import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.internal.state.OutageFacts;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Scene;
+import dev.pileus.model.plan.Software;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.PortProbe;
@@ -130,6 +131,15 @@ class DatabaseRepairTest {
                         "copy its pools",
                         "DOWN db stays stopped")
                 .doesNotContain("kept", "logs", "Unknown");
+    }
+
+    @Test
+    void namesTheOtherDatabasesOfAMicroCloud() {
+        var scene = Scene.of(Software.LXD_6_9, "m1", "m2", "m3");
+
+        assertThat(effects(scene)).doesNotContain("MicroCloud");
+        assertThat(effects(scene.config("user.microcloud", "2.1.1")))
+                .contains("microcloud cluster recover");
     }
 
     @Test

@@ -129,6 +129,19 @@ class RollingPlanTest {
     }
 
     @Test
+    void namesTheOtherSnapsOfAMicroCloudBeforeAnUpdate() {
+        var image =
+                Scene.of(Software.LXD_6_9, "m1", "m2", "m3")
+                        .config("user.microcloud", "2.1.1")
+                        .image();
+        var update = RollingPlan.of(FakeConsole.request(Job.UPDATE, image.memberNames()), image);
+        var reboot = RollingPlan.of(FakeConsole.request(Job.REBOOT, image.memberNames()), image);
+
+        assertThat(FakeConsole.texts(update.cautions())).contains("MicroCeph and then MicroOVN");
+        assertThat(FakeConsole.texts(reboot.cautions())).doesNotContain("MicroCloud");
+    }
+
+    @Test
     void refusesOneHostForTwoMembers() {
         var request = FakeConsole.request(Job.REBOOT, ALL).with(HostAccess.ssh("root@one"));
 

@@ -5,6 +5,7 @@ import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.connections.Connector;
+import dev.pileus.model.internal.microcloud.MicroCloud;
 import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.join.ExpectedMember;
 import dev.pileus.model.join.JoinInvitation;
@@ -107,6 +108,11 @@ public final class JoinActions {
 
     /// Opens the wizard that adds a member, with the given failure domain filled in.
     public void add(String failureDomain) {
+        var obstacle = MicroCloud.joinObstacle(context.image());
+        if (obstacle.isPresent()) {
+            context.shell().tell(Tone.CAUTION, obstacle.get().sentences());
+            return;
+        }
         context.open(close ->
                 new JoinWorkflow(
                         context.cluster().image(),

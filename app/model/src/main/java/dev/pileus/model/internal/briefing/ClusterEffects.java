@@ -8,6 +8,7 @@ import dev.pileus.model.internal.effect.Affected;
 import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.effect.Effect.Kind;
 import dev.pileus.model.internal.members.RemovalPlan;
+import dev.pileus.model.internal.microcloud.MicroCloud;
 import dev.pileus.model.internal.network.ListenerKind;
 import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.internal.state.OwnWork;
@@ -29,8 +30,9 @@ final class ClusterEffects {
     static List<Effect> of(RemovalPlan plan, ClusterImage image) {
         var removal = plan.removal();
         var member = Affected.Type.MEMBER.named(removal.member());
+        var effects =
+                new ArrayList<>(MicroCloud.ofRemoval(image, removal.member(), removal.answers()));
         if (removal.answers()) {
-            var effects = new ArrayList<Effect>();
             effects.add(remains(member).because(Phrase.of("members.effect.storage")));
             for (var move : plan.volumes()) {
                 move.target()
@@ -48,7 +50,6 @@ final class ClusterEffects {
         // The dangers of a forced removal are the lists of these losses.
         var grounds =
                 plan.cautions().stream().filter(remark -> remark.tone() == Tone.DANGER).toList();
-        var effects = new ArrayList<Effect>();
         for (var subject : lost) {
             var reason = rescuable.contains(subject) ? Phrase.of("members.effect.rescue") : advice;
             effects.add(

@@ -7,6 +7,7 @@ import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.internal.members.RemovalTasks.Carry;
 import dev.pileus.model.internal.members.RemovalTasks.Evacuate;
 import dev.pileus.model.internal.members.RemovalTasks.Remove;
+import dev.pileus.model.internal.microcloud.MicroCloud;
 import dev.pileus.model.join.JoinInstructions;
 import dev.pileus.model.members.CephRemovalPlan;
 import dev.pileus.model.members.MemberRemoval;
@@ -36,6 +37,8 @@ import java.util.stream.Stream;
 /// Removes a member from the cluster after moving its instances and volumes away. A silent member
 /// is removed by force, and everything stored on it is lost. [MemberRemoval] is its released view,
 /// and describes the components.
+///
+/// @param inMicroCloud whether the result names the command that completes the removal
 public record RemovalPlan(
         RemovalAssessment assessment,
         List<VolumeMove> volumes,
@@ -43,7 +46,8 @@ public record RemovalPlan(
         List<String> images,
         boolean imagesKnown,
         StockCommands commands,
-        CephRemovalPlan ceph)
+        CephRemovalPlan ceph,
+        boolean inMicroCloud)
         implements StepPlan {
 
     public RemovalPlan(RemovalAssessment assessment, MemberRemoval rest) {
@@ -54,7 +58,8 @@ public record RemovalPlan(
                 rest.images(),
                 rest.imagesKnown(),
                 rest.commands(),
-                rest.ceph());
+                rest.ceph(),
+                false);
     }
 
     /// Plans the removal of a member.
@@ -89,7 +94,8 @@ public record RemovalPlan(
                 images,
                 definitions.tellsHolders(),
                 commands,
-                ceph.about(image, member));
+                ceph.about(image, member),
+                MicroCloud.manages(image));
     }
 
     public RemovalForecast removal() {
@@ -137,6 +143,12 @@ public record RemovalPlan(
     /// directory still has to be deleted.
     @Override
     public Remark result() {
+        if (inMicroCloud) {
+            return new Remark(
+                    Tone.CAUTION,
+                    text("done"),
+                    MicroCloud.afterRemoval(removal().member(), removal().answers()));
+        }
         return new Remark(removal().answers() ? Tone.OK : Tone.CAUTION, text("done"));
     }
 

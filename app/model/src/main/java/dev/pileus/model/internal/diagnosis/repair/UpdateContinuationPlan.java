@@ -11,6 +11,7 @@ import dev.pileus.model.internal.diagnosis.evidence.PortReading;
 import dev.pileus.model.internal.effect.Affected;
 import dev.pileus.model.internal.effect.Affecting;
 import dev.pileus.model.internal.effect.Effect;
+import dev.pileus.model.internal.microcloud.MicroCloud;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
@@ -142,6 +143,8 @@ record UpdateContinuationPlan(HostRepairSteps shared) implements WayOutPlan, Aff
         if (needsRestart()) {
             effects.add(HostRepairSteps.restarts(host()));
         }
+        var product = HostRepairSteps.commands(host()).product();
+        effects.addAll(MicroCloud.ofRepair(image, product, "microcloud.repair.update"));
         return effects;
     }
 
