@@ -5,11 +5,19 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 
 /// Serializes changes to an instance or volume on this member, with one fair lock per database id.
 /// Safe for use by many threads.
 public final class KeyedLocks {
     private final Map<Long, ReentrantLock> locks = new ConcurrentHashMap<>();
+    private volatile Consumer<Held> afterJob = _ -> {};
+
+    /// Sets the action that follows each successful job, before its lock is released. Nested jobs
+    /// share the run of the outermost one.
+    public void afterEachJob(Consumer<Held> action) {
+        afterJob = action;
+    }
 
     /// Runs the job while holding the lock of an instance or volume, waiting for the lock if
     /// necessary.
@@ -19,7 +27,7 @@ public final class KeyedLocks {
         var lock = lock(row);
         lock.lockInterruptibly();
         try {
-            job.run(new Held(row));
+            run(lock, new Held(row), job);
         } finally {
             lock.unlock();
         }
@@ -52,7 +60,7 @@ public final class KeyedLocks {
             return false;
         }
         try {
-            job.run(new Held(row));
+            run(lock, new Held(row), job);
             return true;
         } finally {
             lock.unlock();
@@ -62,6 +70,14 @@ public final class KeyedLocks {
     /// Returns whether a thread holds the lock of the instance or volume at this moment.
     public boolean isBusy(long row) {
         return lock(row).isLocked();
+    }
+
+    private <X extends Exception> void run(ReentrantLock lock, Held held, Job<X> job)
+            throws X, InterruptedException {
+        job.run(held);
+        if (lock.getHoldCount() == 1) {
+            afterJob.accept(held);
+        }
     }
 
     private ReentrantLock lock(long row) {

@@ -13,6 +13,7 @@ import dev.pileus.domain.networks.FanService;
 import dev.pileus.domain.networks.NetworkHost;
 import dev.pileus.domain.networks.internal.NetworkWarnings;
 import dev.pileus.domain.quotas.internal.SizeWarnings;
+import dev.pileus.domain.recovery.internal.RecordWriter;
 import dev.pileus.domain.schedules.SnapshotScheduler;
 import dev.pileus.domain.volumes.VolumeRecovery;
 import dev.pileus.domain.volumes.internal.UnknownDataWarnings;
@@ -113,7 +114,8 @@ final class InstanceTasks implements AutoCloseable {
             MoveWiring moves,
             VolumeRecovery volumes,
             NetworkWarnings warnings,
-            UnknownDataWarnings unknownData) {
+            UnknownDataWarnings unknownData,
+            RecordWriter records) {
         var reporter = reporter("network-warnings", warnings::reconcile);
         Work followNetworks =
                 () -> {
@@ -134,11 +136,23 @@ final class InstanceTasks implements AutoCloseable {
                         () -> repeat(moves, volumes)));
         steps.add(() -> every(tidying, Duration.ZERO, UNKNOWN_DATA, alone(unknownData::reconcile)));
         steps.add(() -> everyAlone(CLEAR_UP, unknownData::reconcileIfOutdated));
+        steps.add(() -> keepCurrent(records));
         begin(clock, steps);
     }
 
-    /// Returns a task that updates warnings on request and every minute. It has its own thread,
-    /// since a write blocks while the cluster has no quorum.
+    /// Writes the outdated records of instances at once, after changes of profiles, and every
+    /// minute.
+    private void keepCurrent(RecordWriter records) {
+        var writer = reporter("instance-records", records::reconcile);
+        changes.add(
+                database.watch(
+                        TableListener.of(
+                                Set.of("profiles"), () -> writer.askAfter(POLL_INTERVAL))));
+        writer.ask();
+    }
+
+    /// Returns a task that runs an update on request and every minute. It has its own thread, since
+    /// a write blocks while the cluster has no quorum.
     private CoalescingTask reporter(String name, Work update) {
         var task =
                 CoalescingTask.start(name, () -> attempt(() -> runIgnoringDatabaseErrors(update)));

@@ -44,6 +44,7 @@ import dev.pileus.domain.peers.MessageHandlers;
 import dev.pileus.domain.peers.Peers;
 import dev.pileus.domain.placement.PlacementService;
 import dev.pileus.domain.quotas.internal.SizeWarnings;
+import dev.pileus.domain.recovery.internal.RecordWriter;
 import dev.pileus.domain.schedules.ScheduledObjects;
 import dev.pileus.domain.schedules.SnapshotScheduler;
 import dev.pileus.domain.scriptlets.LiveClusterData;
@@ -96,6 +97,7 @@ final class InstanceWiring implements AutoCloseable {
     private final UnknownDataWarnings unknownData;
     private final NetworkWarnings networkWarnings;
     private final SizeWarnings sizeWarnings;
+    private final RecordWriter records;
     private final InstanceAccessWiring access;
 
     /// Creates the instance services.
@@ -116,6 +118,7 @@ final class InstanceWiring implements AutoCloseable {
                         stateDir,
                         new GuestApiService(base.global, base.here, base.facts.hostName()));
         volumes = new InstanceVolumes(definitions.pools(), base.differences);
+        records = new RecordWriter(base.global, base.here, volumes, work);
         imageVolumes = new ImageVolumes(base.global, base.here, definitions.pools(), work);
         custody =
                 new VolumeCustody(
@@ -332,7 +335,8 @@ final class InstanceWiring implements AutoCloseable {
     /// @param storage recovers custom volumes before the instances that use them start
     AutoCloseable start(MoveWiring moveWiring, ImageAndVolumeWiring storage) {
         containers.resume();
-        tasks.start(moveWiring, storage.recovery, networkWarnings, unknownData);
+        work.afterEachJob(records::update);
+        tasks.start(moveWiring, storage.recovery, networkWarnings, unknownData, records);
         tasks.schedule(
                 SnapshotScheduler.of(
                         base.localClock(),

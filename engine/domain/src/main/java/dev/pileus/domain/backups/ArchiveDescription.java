@@ -31,11 +31,21 @@ record ArchiveDescription(
         Map<String, Object> config) {
     static ArchiveDescription of(
             Instance instance, List<InstanceSnapshot> snapshots, String pool, String driver) {
+        return of(instance, snapshots, pool, driver, PortableKeys::ofInstance);
+    }
+
+    /// Describes an instance and its snapshots with the selected configuration keys.
+    static ArchiveDescription of(
+            Instance instance,
+            List<InstanceSnapshot> snapshots,
+            String pool,
+            String driver,
+            UnaryOperator<Map<String, String>> select) {
         var config = new LinkedHashMap<String, Object>();
-        config.put("container", portable(instance, PortableKeys::ofInstance));
+        config.put("container", portable(instance, select));
         config.put(
                 "snapshots",
-                snapshots.stream().map(one -> portable(one, PortableKeys::ofInstance)).toList());
+                snapshots.stream().map(snapshot -> portable(snapshot, select)).toList());
         // Describes the pool without its config keys, which restricted clients may not read.
         config.put(
                 "pool", new TreeMap<>(Map.of("name", pool, "driver", driver, "config", Map.of())));

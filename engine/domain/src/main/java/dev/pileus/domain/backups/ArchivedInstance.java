@@ -60,7 +60,7 @@ record ArchivedInstance(ImportedInstance instance, List<ArchivedFiles> directori
     }
 
     /// Reads an instance or snapshot as stateless, since this server cannot restore memory.
-    private static InstanceUpdate content(YamlNode described) {
+    static InstanceUpdate content(YamlNode described) {
         return new InstanceUpdate(
                 described.get("architecture").text(),
                 PortableKeys.ofInstance(ArchiveIndex.keys(described.get("config"))),
@@ -72,7 +72,7 @@ record ArchivedInstance(ImportedInstance instance, List<ArchivedFiles> directori
                 "");
     }
 
-    private static Map<String, Map<String, String>> devices(YamlNode map) {
+    static Map<String, Map<String, String>> devices(YamlNode map) {
         var devices = new TreeMap<String, Map<String, String>>();
         map.entries().forEach((name, keys) -> devices.put(name, ArchiveIndex.keys(keys)));
         return devices;

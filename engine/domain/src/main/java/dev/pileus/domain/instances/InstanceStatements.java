@@ -122,6 +122,11 @@ public final class InstanceStatements {
         return batch.build();
     }
 
+    /// Counts the replacement of an instance's files as a change, since its record is among them.
+    public static Batch filesReplaced(StoredInstance instance) {
+        return revision(instance).next();
+    }
+
     public static Batch used(StoredInstance instance, Instant now) {
         return Batch.one(
                 "UPDATE instances SET last_use_date = ? WHERE id = ?",
@@ -154,6 +159,15 @@ public final class InstanceStatements {
                 "UPDATE instances SET whole = ?, revision = revision + 1 WHERE id = ?",
                 whole,
                 instance.id());
+    }
+
+    /// Marks an instance that the same batch inserts as complete, since its files exist.
+    public static Batch recovered(long project, String name, Instant lastUsedAt) {
+        return Batch.one(
+                "UPDATE instances SET whole = 1, last_use_date = ? WHERE project_id = ? AND name = ?",
+                lastUsedAt.toString(),
+                project,
+                name);
     }
 
     /// Marks the instance as incomplete; the batch fails if it has changed or moved.
@@ -190,23 +204,26 @@ public final class InstanceStatements {
 
     public static Batch snapshot(
             long instance, String name, InstanceUpdate own, Instant now, Instant expiresAt) {
+        return snapshot(RowSelector.id(instance), name, own, now, expiresAt);
+    }
+
+    /// Inserts a snapshot of an instance that the same batch may insert.
+    public static Batch snapshot(
+            RowSelector instance, String name, InstanceUpdate own, Instant now, Instant expiresAt) {
         var batch =
                 Batch.builder()
-                        .one(
-                                """
-                                INSERT INTO instances_snapshots (instance_id, name, creation_date,
-                                    expiry_date, ephemeral, architecture, profiles, description)
-                                VALUES (?, ?, ?, ?, ?, ?, ?, ?)\
-                                """,
-                                instance,
-                                name,
-                                now.toString(),
-                                expiry(expiresAt),
-                                own.ephemeral(),
-                                Architecture.named(own.architecture()).number(),
-                                Json.mapper().writeValueAsString(own.profiles()),
-                                own.description());
-        var row = RowSelector.id(instance).child("instances_snapshots", "instance_id", name);
+                        .add(
+                                instance.insertChild(
+                                        "instances_snapshots",
+                                        "instance_id, name, creation_date, expiry_date, ephemeral, architecture, profiles, description",
+                                        name,
+                                        now.toString(),
+                                        expiry(expiresAt),
+                                        own.ephemeral(),
+                                        Architecture.named(own.architecture()).number(),
+                                        Json.mapper().writeValueAsString(own.profiles()),
+                                        own.description()));
+        var row = instance.child("instances_snapshots", "instance_id", name);
         batch.add(SnapshotsRepository.CONFIG.insert(row, own.config()));
         batch.add(SnapshotsRepository.DEVICES.insert(row, own.devices()));
         return batch.build();
@@ -228,7 +245,7 @@ public final class InstanceStatements {
         return expiresAt.equals(InstanceSnapshot.NEVER) ? "" : expiresAt.toString();
     }
 
-    private static RowSelector row(long project, String name) {
+    public static RowSelector row(long project, String name) {
         return RowSelector.id(project).child("instances", "project_id", name);
     }
 

@@ -239,6 +239,8 @@ public final class InstanceRefresh {
         @Override
         public void confirm() {
             requireReplaceable(Instances.resident(database, here.id(), instance.id()));
+            database.change(
+                    reader -> InstanceStatements.filesReplaced(Instances.latest(reader, instance)));
         }
 
         @Override

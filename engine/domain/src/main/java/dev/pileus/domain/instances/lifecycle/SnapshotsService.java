@@ -331,7 +331,7 @@ public final class SnapshotsService {
         var now = Instances.latest(reader, instance);
         try {
             return diskOnly
-                    ? Batch.empty()
+                    ? InstanceStatements.filesReplaced(now)
                     : InstanceRules.forRestore(reader, checks, now, snapshot.content());
         } catch (ApiException e) {
             throw new ApiException(
