@@ -23,6 +23,7 @@ import dev.pileus.domain.profiles.ProfileReferences;
 import dev.pileus.domain.profiles.ProfilesService;
 import dev.pileus.domain.projects.ProjectsService;
 import dev.pileus.domain.purge.ProjectPurge;
+import dev.pileus.domain.recovery.internal.RecoveryService;
 import dev.pileus.domain.resources.ResourcesService;
 import dev.pileus.domain.storage.PoolMemberHooks;
 import dev.pileus.domain.storage.StoragePoolsService;
@@ -40,6 +41,7 @@ import dev.pileus.server.http.routes.NetworkForwardRoutes;
 import dev.pileus.server.http.routes.NetworkRoutes;
 import dev.pileus.server.http.routes.ProfileRoutes;
 import dev.pileus.server.http.routes.ProjectRoutes;
+import dev.pileus.server.http.routes.RecoveryRoutes;
 import dev.pileus.server.http.routes.StoragePoolRoutes;
 import dev.pileus.server.http.routes.WarningRoutes;
 import java.nio.file.Path;
@@ -179,6 +181,14 @@ final class DefinitionWiring {
     List<Routes> routes(TargetForwarding forwarding, ProjectPurge purge) {
         return List.of(
                 new StoragePoolRoutes(pools, forwarding),
+                new RecoveryRoutes(
+                        new RecoveryService(
+                                base.global,
+                                base.here,
+                                pools,
+                                networks::canBeUsed,
+                                base.events,
+                                base.sources.time())),
                 new NetworkRoutes(networks, networkWarnings(), forwarding),
                 new NetworkForwardRoutes(
                         new ForwardsService(base.global, base.here, networkHost, base.events),

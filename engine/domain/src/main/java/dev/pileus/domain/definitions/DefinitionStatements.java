@@ -21,8 +21,13 @@ final class DefinitionStatements {
     }
 
     Statement insert(Scope scope, String name, String kind, String description) {
+        return insert(scope, name, kind, description, DefinitionStage.PENDING);
+    }
+
+    Statement insert(
+            Scope scope, String name, String kind, String description, DefinitionStage stage) {
         var columns = "(name, " + tables.type() + ", description, state";
-        var state = DefinitionStage.PENDING.number();
+        var state = stage.number();
         if (scope.project().isEmpty()) {
             return Statement.of(
                     "INSERT INTO " + tables.table() + columns + ") VALUES (?, ?, ?, ?)",

@@ -127,6 +127,32 @@ public final class DefinitionsService {
         new TwoPhaseCreation(database, kind, hostWork).run(scope, wanted);
     }
 
+    /// Records a pool or network that already exists on this standalone server's host.
+    public void register(Scope scope, NewDefinition found) {
+        var keys = DefinitionKeys.of(kind, found.config());
+        var name = found.name();
+        database.change(reader -> {
+            if (find(reader, scope, name).isPresent()) {
+                throw kind.words().alreadyCreated(name);
+            }
+            return Batch.of(
+                            statements.insert(
+                                    scope,
+                                    name,
+                                    found.type(),
+                                    found.description(),
+                                    DefinitionStage.CREATED))
+                    .and(
+                            statements.insertPart(
+                                    scope,
+                                    name,
+                                    self.id(),
+                                    DefinitionStage.CREATED,
+                                    keys.ofMember()))
+                    .and(statements.insertConfig(scope, name, keys.ofAll()));
+        });
+    }
+
     /// Updates the description and the global keys; on a standalone server, all keys.
     ///
     /// @param edit may throw to refuse; called again after a concurrent change

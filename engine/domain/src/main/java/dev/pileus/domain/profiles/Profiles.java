@@ -24,6 +24,10 @@ public final class Profiles {
         return contents;
     }
 
+    public static boolean exists(Reader reader, StoredProject owner, String name) {
+        return ProfilesRepository.id(reader, owner.id(), name).isPresent();
+    }
+
     /// Returns the ids of the named profiles, in the same order.
     ///
     /// @param owner the project that owns the profiles

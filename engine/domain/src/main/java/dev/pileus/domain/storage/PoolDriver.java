@@ -1,5 +1,6 @@
 package dev.pileus.domain.storage;
 
+import dev.pileus.api.ApiException;
 import dev.pileus.api.MemberState.PoolUsage;
 import dev.pileus.domain.options.Options;
 import java.util.Map;
@@ -49,6 +50,16 @@ public interface PoolDriver {
     /// [#create]. The storage of a shared pool already exists and must be found, not created.
     default Map<String, String> join(String pool, Map<String, String> config) {
         return create(pool, config);
+    }
+
+    /// Finds and activates the storage of a pool that the database does not know. Never creates,
+    /// formats or erases anything.
+    ///
+    /// @return the keys to store in place of the given ones, in the form that [#create] gives them
+    default Map<String, String> recover(String pool, Map<String, String> config) {
+        throw new ApiException(
+                400,
+                "A %s pool can only be recovered while the database lists it".formatted(name()));
     }
 
     /// Removes a pool from this member's host while the other members keep it. The data of a shared

@@ -124,6 +124,15 @@ final class PoolOptions {
                 : UnsupportedKeys.rule("storage_" + driver, key);
     }
 
+    /// Returns whether a created pool has the named values. Ignores empty ones and `source.wipe`,
+    /// and accepts the `source` with which the pool was created.
+    static boolean agree(Map<String, String> named, Map<String, String> present) {
+        var wanted = new TreeMap<>(Options.present(named));
+        wanted.remove("source.wipe");
+        wanted.remove(SOURCE, present.getOrDefault("volatile.initial_source", ""));
+        return present.entrySet().containsAll(wanted.entrySet());
+    }
+
     static boolean isMemberSpecific(String key) {
         return MEMBER_SPECIFIC.contains(key);
     }

@@ -59,6 +59,11 @@ public record SnapshotFiles(PoolVolume volume) {
         }
     }
 
+    /// Returns whether a snapshot's files are among those listed, under its name or as pending.
+    public static boolean isAmong(List<String> present, String name) {
+        return present.contains(name) || present.contains(PENDING + name);
+    }
+
     /// Gives a snapshot that has a row its name, if an interruption has left its files pending.
     void complete(String name) {
         if (!volume.snapshots().contains(name)) {

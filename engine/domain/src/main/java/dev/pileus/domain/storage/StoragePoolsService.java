@@ -21,6 +21,7 @@ import dev.pileus.domain.definitions.Definition.Scope;
 import dev.pileus.domain.definitions.DefinitionsService;
 import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.events.LifecycleEvent;
+import dev.pileus.domain.options.Options;
 import dev.pileus.domain.peers.Peers;
 import dev.pileus.domain.projects.Projects;
 import java.time.Duration;
@@ -153,6 +154,24 @@ public final class StoragePoolsService implements LocalPools {
         publish("storage-pool-created", wanted.name());
     }
 
+    /// Opens a pool that the database does not know. The caller registers or deactivates it.
+    ///
+    /// @throws ApiException 400 in a cluster, where all members would need the pool
+    public UnknownPool openUnknown(NewStoragePool wanted) {
+        if (self.isClustered()) {
+            throw new ApiException(400, "Storage pool recovery not supported when clustered");
+        }
+        kind.check(definition(wanted));
+        return UnknownPool.open(kind.available(wanted.driver()), definition(wanted));
+    }
+
+    /// Adds an opened pool to the database.
+    public void register(UnknownPool pool) {
+        active.created(pool.definition().name());
+        pools.register(Scope.SERVER, pool.definition());
+        publish("storage-pool-created", pool.definition().name());
+    }
+
     /// Updates the description and the global keys; on a standalone server, all keys.
     ///
     /// @param edit may throw to refuse; called again after a concurrent change
@@ -244,6 +263,30 @@ public final class StoragePoolsService implements LocalPools {
         var own = kind.available(pool.driver()).join(pool.name(), wanted.config());
         active.created(pool.name());
         return own;
+    }
+
+    /// Returns the member-specific keys with which a joining server keeps its pool as its part of
+    /// the cluster's pool of that name; empty if [#prepare] is to create one.
+    ///
+    /// @param named the keys that the join request has for the pool
+    /// @throws ApiException 400 if the server's pool has volumes, and differs from the request
+    Optional<Map<String, String>> keep(
+            StoragePool pool, StoragePool local, Map<String, String> named) {
+        if (!local.status().equals(DefinitionStage.CREATED.status())
+                || kind.driver(local.driver()).features().contains(PoolFeature.SHARED)) {
+            return Optional.empty();
+        }
+        if (local.driver().equals(pool.driver())
+                && PoolOptions.agree(kind.ownKeys(pool, named), local.config())) {
+            return Optional.of(Options.only(local.config(), kind::isMemberSpecific));
+        }
+        if (local.usedBy().stream().anyMatch(url -> !url.startsWith("/1.0/profiles/"))) {
+            throw new ApiException(
+                    400,
+                    "This server has volumes in a %s pool of that name. A join keeps that pool only if the cluster has the same driver, and member_config names no other values for it"
+                            .formatted(local.driver()));
+        }
+        return Optional.empty();
     }
 
     /// Removes a pool that [#prepare] created on this host, after the join has failed.

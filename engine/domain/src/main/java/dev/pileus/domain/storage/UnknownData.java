@@ -68,6 +68,11 @@ public final class UnknownData {
                 .forEach(UnknownData::keep);
     }
 
+    /// Returns whether a name is one that this class gives.
+    public static boolean isKept(String name) {
+        return name.startsWith(".kept.");
+    }
+
     private static String keptName(String name, Predicate<String> taken) {
         var length = Math.min(LONGEST_NAME, name.codePointCount(0, name.length()));
         var start = name.substring(0, name.offsetByCodePoints(0, length));

@@ -1,6 +1,7 @@
 package dev.pileus.domain.volumes;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.database.Batch;
 import dev.pileus.database.Reader;
 import dev.pileus.domain.instances.Instances;
 import dev.pileus.domain.instances.StoredInstance;
@@ -30,6 +31,15 @@ public final class Volumes {
         return Instances.on(reader, member).stream()
                 .filter(instance -> VolumeUses.has(reader, instance, volume))
                 .toList();
+    }
+
+    /// Returns the batch that records a volume and snapshots whose files exist.
+    ///
+    /// @throws ApiException 400 if one of their names is invalid
+    public static Batch recovered(StoredVolume volume) {
+        VolumeRules.checkName(volume.name());
+        volume.snapshots().forEach(snapshot -> VolumeRules.checkName(snapshot.name()));
+        return VolumesRepository.insertWhole(volume);
     }
 
     /// Checks that a member still holds a volume.
@@ -62,7 +72,7 @@ public final class Volumes {
     }
 
     /// Finds the volume with this name that a member can use.
-    static Optional<StoredVolume> on(
+    public static Optional<StoredVolume> on(
             Reader reader, long member, String pool, String owner, String name) {
         return named(reader, pool, owner, name).stream()
                 .filter(volume -> volume.isOn(member))

@@ -137,6 +137,20 @@ final class VolumesRepository {
                 .and(SNAPSHOT_CONFIG.insert(row, snapshot.config()));
     }
 
+    /// Inserts a volume and its snapshots as complete.
+    static Batch insertWhole(StoredVolume volume) {
+        Object[] key = {volume.pool(), volume.member(), volume.project(), volume.name()};
+        return Batch.builder()
+                .add(insert(volume))
+                .one("UPDATE storage_volumes SET whole = 1 WHERE id = (" + NEW + ")", key)
+                .run(
+                        "UPDATE storage_volumes_snapshots SET whole = 1 WHERE storage_volume_id = ("
+                                + NEW
+                                + ")",
+                        key)
+                .build();
+    }
+
     /// Marks a volume and all its snapshots as complete.
     static Batch whole(StoredVolume volume) {
         return Batch.builder()

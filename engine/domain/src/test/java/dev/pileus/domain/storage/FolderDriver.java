@@ -12,13 +12,13 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /// Only notes which pools a host would have, and refuses sources that begin with `/nonexist`.
-final class FolderDriver implements PoolDriver {
+public final class FolderDriver implements PoolDriver {
     final Set<String> pools = new HashSet<>();
     Map<String, String> lastConfig = Map.of();
     boolean busy;
     private final String folder;
 
-    FolderDriver(String folder) {
+    public FolderDriver(String folder) {
         this.folder = folder;
     }
 

@@ -42,7 +42,7 @@ import java.util.stream.Stream;
 /// to all rules for new instances, and stays incomplete until every file is in place. Thread-safe.
 public final class InstanceImport {
     /// Matches the keys whose values no two instances may share.
-    private static final Predicate<String> UNIQUE =
+    public static final Predicate<String> UNIQUE =
             Pattern.compile("volatile\\.(uuid|.+\\.hwaddr)").asMatchPredicate();
 
     private final Database database;

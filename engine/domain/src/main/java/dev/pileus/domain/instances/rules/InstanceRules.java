@@ -133,7 +133,7 @@ public final class InstanceRules {
     /// Rejects keys and devices that are invalid, unsupported or forbidden by the project.
     ///
     /// @throws ApiException 400, or 403 where the project does not allow it
-    static void requirePossible(StoredProject project, Expansion expansion) {
+    public static void requirePossible(StoredProject project, Expansion expansion) {
         InstanceOptions.checkInstance(expansion.config());
         Devices.requireSupported(expansion.devices());
         Restrictions.of(project).check(expansion.config(), expansion.devices());

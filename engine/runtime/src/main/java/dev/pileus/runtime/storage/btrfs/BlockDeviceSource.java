@@ -6,6 +6,8 @@ import dev.pileus.runtime.storage.dir.PoolFolder;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /// The source of a btrfs pool on a block device. After creation, the key `source` holds the file
@@ -35,6 +37,33 @@ record BlockDeviceSource(PoolFolder folder, Map<String, String> config) implemen
                 "",
                 "source.wipe",
                 "");
+    }
+
+    /// Returns an existing pool's keys as [#create] has stored them, if `source` is a block device
+    /// or the UUID of one. Returns other keys unchanged.
+    static Map<String, String> identify(PoolFolder folder, Map<String, String> config) {
+        var source = config.getOrDefault(SOURCE, "");
+        var device =
+                UUID.matcher(source).matches()
+                        ? new BlockDeviceSource(folder, config)
+                                .device()
+                                .or(() -> BtrfsMount.deviceOf(source))
+                        : Optional.of(Path.of(source)).filter(PoolDevice::isBlockDevice);
+        if (device.isEmpty()) {
+            return config;
+        }
+        var uuid =
+                BtrfsMount.uuidOn(device.get())
+                        .orElseThrow(() ->
+                                new ApiException(
+                                        400, "Device %s holds no btrfs".formatted(source)));
+        var mount = new BtrfsMount(folder.path());
+        if (mount.isMounted() && !mount.uuid().equals(uuid)) {
+            throw new ApiException(400, "Another file system is mounted on " + folder.path());
+        }
+        var keys = new TreeMap<>(config);
+        keys.putAll(Map.of(SOURCE, uuid, INITIAL_SOURCE, device.get().toString(), SIZE, ""));
+        return keys;
     }
 
     private Optional<Path> device() {

@@ -8,6 +8,7 @@ import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.VolumeDriver;
 import dev.pileus.runtime.HostFiles;
 import dev.pileus.runtime.storage.StorageTool;
+import dev.pileus.runtime.storage.dir.PoolFolder;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -104,6 +105,16 @@ public final class BtrfsDriver implements PoolDriver {
     @Override
     public Map<String, String> create(String pool, Map<String, String> config) {
         return BtrfsSource.wanted(stateDir, pool, config).create();
+    }
+
+    @Override
+    public Map<String, String> recover(String pool, Map<String, String> config) {
+        var own = BlockDeviceSource.identify(PoolFolder.inStateDir(stateDir, pool), config);
+        var source = BtrfsSource.stored(stateDir, pool, own);
+        source.folder().createParent();
+        source.activate();
+        BtrfsSource.orUndo(source.folder()::requireRecoverable, source::deactivate);
+        return own;
     }
 
     @Override

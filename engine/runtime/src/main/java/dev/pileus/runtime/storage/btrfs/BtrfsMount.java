@@ -42,6 +42,21 @@ record BtrfsMount(Path point) {
                 .filter(uuid -> found.succeeded() && !uuid.isEmpty());
     }
 
+    /// Finds the device that has a file system, also on a host without udev.
+    static Optional<Path> deviceOf(String uuid) {
+        return BLKID.attempt(
+                        "--cache-file",
+                        "/dev/null",
+                        "--output",
+                        "device",
+                        "--match-token",
+                        "UUID=" + uuid)
+                .output()
+                .lines()
+                .findFirst()
+                .map(Path::of);
+    }
+
     boolean isMounted() {
         return MountPoints.isMounted(point);
     }

@@ -66,6 +66,13 @@ public final class DirDriver implements PoolDriver {
         return Map.of(SOURCE, folder.path().toString());
     }
 
+    @Override
+    public Map<String, String> recover(String pool, Map<String, String> config) {
+        var folder = folder(pool, config);
+        folder.requireRecoverable();
+        return Map.of(SOURCE, folder.path().toString());
+    }
+
     /// Refuses a directory that does not hold the pool, such as the mount point of a missing disk:
     /// volumes created there would be hidden once the disk is mounted.
     @Override

@@ -119,6 +119,30 @@ public record PoolFolder(Path stateDir, String pool, Path path) {
         }
     }
 
+    /// Checks that the directory holds a pool of this name, which no other daemon on this host
+    /// uses.
+    public void requireRecoverable() {
+        if (!path.isAbsolute() || !hasLayout()) {
+            throw notMounted();
+        }
+        if (!belongsToAnother()) {
+            return;
+        }
+        try {
+            var owner = Files.readString(path.resolve(OWNER)).strip();
+            if (!owner.endsWith(" " + pool)
+                    || Files.exists(
+                            Path.of(owner.substring(0, owner.lastIndexOf(' ')), "database"))) {
+                throw new ApiException(
+                        400,
+                        "Source path '%s' is used by another storage pool (%s)"
+                                .formatted(path, owner));
+            }
+        } catch (IOException e) {
+            throw unusable(e);
+        }
+    }
+
     private String owner() {
         return stateDir + " " + pool + "\n";
     }

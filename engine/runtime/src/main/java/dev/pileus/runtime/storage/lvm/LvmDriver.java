@@ -114,6 +114,20 @@ public final class LvmDriver implements PoolDriver {
     }
 
     @Override
+    public Map<String, String> recover(String pool, Map<String, String> config) {
+        activate(pool, config);
+        var source = source(pool, config);
+        var inFile = source.backing() == Backing.LOOP_FILE;
+        return Map.of(
+                SOURCE,
+                inFile ? source.device().toString() : source.group(),
+                GROUP,
+                source.group(),
+                THIN_POOL,
+                source.thinPool());
+    }
+
+    @Override
     public void activate(String pool, Map<String, String> config) {
         thinPool(pool, config).activate();
         shared(pool, source(pool, config)).catalog().refresh();

@@ -107,6 +107,19 @@ public final class ZfsDriver implements PoolDriver {
     }
 
     @Override
+    public Map<String, String> recover(String pool, Map<String, String> config) {
+        activate(pool, config);
+        var loop = new LoopFile(stateDir, pool);
+        var source = ZfsSource.of(loop, config);
+        var inFile = source.backing() == Backing.LOOP_FILE;
+        return Map.of(
+                SOURCE,
+                inFile ? loop.path().toString() : source.dataset(),
+                POOL_NAME,
+                source.dataset());
+    }
+
+    @Override
     public void activate(String pool, Map<String, String> config) {
         var loop = new LoopFile(stateDir, pool);
         var source = ZfsSource.of(loop, config);

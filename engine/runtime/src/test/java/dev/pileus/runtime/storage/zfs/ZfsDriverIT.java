@@ -175,4 +175,19 @@ class ZfsDriverIT {
         ZPOOL.run("create", "-o", "cachefile=none", "-m", state + "/tank", "tank", file.toString());
         return state.resolve("tank");
     }
+
+    @Test
+    void recoversAnExportedPoolWithItsVolumes() {
+        var config = create(SMALL);
+        zfs.volumes("p", config).create(WEB, VolumeSettings.DEFAULT);
+        zfs.deactivate("p", config);
+        zfs = new ZfsDriver(state);
+
+        var found = zfs.recover("p", Map.of());
+
+        assertThat(config).containsAllEntriesOf(found);
+        assertThat(zfs.volumes("p", found).exists(WEB)).isTrue();
+        assertThatThrownBy(() -> zfs.recover("other", Map.of("source", "p")))
+                .hasMessageContaining("does not belong");
+    }
 }
