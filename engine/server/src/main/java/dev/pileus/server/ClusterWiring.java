@@ -8,6 +8,7 @@ import dev.pileus.domain.certificates.MemberTrust.MemberCertificates;
 import dev.pileus.domain.evacuation.EvacuationService;
 import dev.pileus.domain.groups.GroupsService;
 import dev.pileus.domain.groups.GroupsService.GroupUses;
+import dev.pileus.domain.instances.Containers;
 import dev.pileus.domain.instances.rules.InstanceReferences;
 import dev.pileus.domain.members.Architecture;
 import dev.pileus.domain.members.ClusterService;
@@ -26,6 +27,7 @@ import dev.pileus.domain.operations.LostOperations;
 import dev.pileus.domain.peers.MessageHandlers;
 import dev.pileus.domain.peers.Peers;
 import dev.pileus.domain.projects.ProjectGroups;
+import dev.pileus.domain.recovery.internal.RunningInstancesGuard;
 import dev.pileus.domain.resources.ResourcesService;
 import dev.pileus.domain.warnings.IgnoredSettings;
 import dev.pileus.domain.warnings.WarningsService;
@@ -171,6 +173,7 @@ final class ClusterWiring {
     /// @param trusted tests whether a caller still has the trust that it had when it connected
     List<Routes> routes(
             EvacuationService evacuations,
+            Containers containers,
             ResourcesService resources,
             TargetForwarding forwarding,
             MessageHandlers handlers,
@@ -178,7 +181,7 @@ final class ClusterWiring {
         var cluster = new ClusterService(base.global, new MemberTrust(), hooks);
         var endpoints =
                 new MemberEndpoints(base.memberSettings, base.config, base.listeners, base.tls);
-        var membership = membership(cluster, endpoints);
+        var membership = membership(cluster, endpoints, containers);
         var certificates =
                 new CertificateRollout(peers, client, endpoints, members, warnings, base.events);
         var leader = new LeaderForwarding(peers, members, forwarder);
@@ -273,14 +276,15 @@ final class ClusterWiring {
         return Stream.concat(some.stream(), more.stream()).toList();
     }
 
-    private ClusterMembership membership(ClusterService cluster, MemberEndpoints endpoints) {
+    private ClusterMembership membership(
+            ClusterService cluster, MemberEndpoints endpoints, Containers containers) {
         return new ClusterMembership(
                 peers,
                 client,
                 endpoints,
                 cluster,
                 joins,
-                hooks,
+                join(hooks, List.of(new RunningInstancesGuard(base.global, containers))),
                 base.operations,
                 base.events,
                 liveness,

@@ -277,6 +277,7 @@ public final class Daemon implements AutoCloseable {
         routes.addAll(
                 clusterWiring.routes(
                         moves.evacuations(),
+                        instances.containers,
                         definitions.resources(),
                         forwarding,
                         handlers,

@@ -19,6 +19,14 @@ public interface MemberHooks {
     /// Throws if a joining server's configuration is unusable. Runs before anything is changed.
     default void check(Reader reader, List<MemberConfigKey> values) {}
 
+    /// Runs on the joining server before anything is changed, while it has its own database. May
+    /// throw to refuse the join.
+    ///
+    /// @return the hooks whose [#prepare] this join calls, which may remember what the server had
+    default MemberHooks beforeJoin() {
+        return this;
+    }
+
     /// Creates the feature's local resources on the joining server, which can already query the
     /// cluster's database but is not yet a member.
     ///

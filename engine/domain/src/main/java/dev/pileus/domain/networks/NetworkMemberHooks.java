@@ -9,8 +9,10 @@ import dev.pileus.domain.definitions.Definition.DefinitionStage;
 import dev.pileus.domain.definitions.DefinitionKind.MemberValues;
 import dev.pileus.domain.members.MemberHooks;
 import dev.pileus.domain.options.Options;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /// Lists the network keys that a joining member must supply, checks them on its host, and stores
@@ -18,8 +20,21 @@ import java.util.function.Consumer;
 public final class NetworkMemberHooks implements MemberHooks {
     private final NetworksService networks;
 
+    /// The networks that the joining server had, with all their keys.
+    private final List<Network> present;
+
     public NetworkMemberHooks(NetworksService networks) {
+        this(networks, List.of());
+    }
+
+    private NetworkMemberHooks(NetworksService networks, List<Network> present) {
         this.networks = networks;
+        this.present = present;
+    }
+
+    @Override
+    public MemberHooks beforeJoin() {
+        return new NetworkMemberHooks(networks, networks.listAll());
     }
 
     @Override
@@ -32,12 +47,30 @@ public final class NetworkMemberHooks implements MemberHooks {
     @Override
     public List<MemberConfigKey> prepare(List<MemberConfigKey> values, Consumer<Runnable> undo) {
         var own = MemberValues.of(NetworkKind.ENTITY, values);
+        var prepared = new ArrayList<MemberConfigKey>();
         for (var network : networks.listAll()) {
+            var keys = presentKeys(network);
+            keys.putAll(Options.present(own.getOrDefault(network.name(), Map.of())));
             if (network.status().equals(DefinitionStage.CREATED.status())) {
-                check(network, own.getOrDefault(network.name(), Map.of()));
+                check(network, keys);
+            }
+            keys.forEach((key, value) ->
+                    prepared.add(
+                            new MemberConfigKey(
+                                    NetworkKind.ENTITY, network.name(), key, value, "")));
+        }
+        return prepared;
+    }
+
+    /// Returns the member-specific keys of the joining server's own network of this name and type.
+    private Map<String, String> presentKeys(Network network) {
+        var keys = new TreeMap<String, String>();
+        for (var local : present) {
+            if (local.name().equals(network.name()) && local.type().equals(network.type())) {
+                keys.putAll(Options.only(local.config(), NetworkKeys::isMemberSpecific));
             }
         }
-        return values.stream().filter(value -> value.entity().equals(NetworkKind.ENTITY)).toList();
+        return keys;
     }
 
     private void check(Network network, Map<String, String> own) {

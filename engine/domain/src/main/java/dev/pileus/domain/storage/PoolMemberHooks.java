@@ -13,12 +13,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// Makes the cluster's pools on a member that joins, and removes them from one that leaves.
+/// Makes the cluster's pools on a member that joins, and removes them from one that leaves. A local
+/// pool that the joining server already has is kept, also if the join fails.
 public final class PoolMemberHooks implements MemberHooks {
     private final StoragePoolsService pools;
 
+    /// The pools that the joining server had, with all their keys.
+    private final List<StoragePool> present;
+
     public PoolMemberHooks(StoragePoolsService pools) {
+        this(pools, List.of());
+    }
+
+    private PoolMemberHooks(StoragePoolsService pools, List<StoragePool> present) {
         this.pools = pools;
+        this.present = present;
+    }
+
+    @Override
+    public MemberHooks beforeJoin() {
+        return new PoolMemberHooks(pools, pools.list());
     }
 
     @Override
@@ -32,8 +46,7 @@ public final class PoolMemberHooks implements MemberHooks {
         var prepared = new ArrayList<MemberConfigKey>();
         for (var pool : pools.list()) {
             if (pool.status().equals(DefinitionStage.CREATED.status())) {
-                var noted = prepare(pool, own.getOrDefault(pool.name(), Map.of()));
-                undo.accept(() -> pools.undo(pool, noted));
+                var noted = prepare(pool, own.getOrDefault(pool.name(), Map.of()), undo);
                 noted.forEach((key, value) ->
                         prepared.add(
                                 new MemberConfigKey(PoolKind.ENTITY, pool.name(), key, value, "")));
@@ -42,9 +55,20 @@ public final class PoolMemberHooks implements MemberHooks {
         return prepared;
     }
 
-    private Map<String, String> prepare(StoragePool pool, Map<String, String> own) {
+    private Map<String, String> prepare(
+            StoragePool pool, Map<String, String> own, Consumer<Runnable> undo) {
         try {
-            return pools.prepare(pool, own);
+            var kept =
+                    present.stream()
+                            .filter(local -> local.name().equals(pool.name()))
+                            .findFirst()
+                            .flatMap(local -> pools.keep(pool, local, own));
+            if (kept.isPresent()) {
+                return kept.get();
+            }
+            var created = pools.prepare(pool, own);
+            undo.accept(() -> pools.undo(pool, created));
+            return created;
         } catch (ApiException e) {
             throw new ApiException(
                     e.status(),

@@ -126,4 +126,17 @@ class ClusterNetworksTest extends NetworksFixture {
         networks.delete(HERE, "eth0");
         assertThat(networks.list(HERE)).noneMatch(Network::managed);
     }
+
+    @Test
+    void aJoiningServerKeepsTheKeysOfItsOwnNetworkUnlessItNamesOthers() {
+        var networks = standalone();
+        create(networks, "br0", Map.of("bridge.external_interfaces", "eth1"));
+        var hooks = new NetworkMemberHooks(networks).beforeJoin();
+        var other = new MemberConfigKey("network", "br0", "bridge.external_interfaces", "eth2", "");
+
+        assertThat(hooks.prepare(List.of(), _ -> {}))
+                .extracting(MemberConfigKey::value)
+                .containsExactly("eth1");
+        assertThat(hooks.prepare(List.of(other), _ -> {})).containsExactly(other);
+    }
 }

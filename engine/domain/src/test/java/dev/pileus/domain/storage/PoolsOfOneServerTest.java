@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 
 import dev.pileus.api.ConfigUpdate;
+import dev.pileus.api.MemberConfigKey;
 import dev.pileus.api.StoragePool.NewStoragePool;
 import dev.pileus.database.local.LocalDatabase;
 import dev.pileus.domain.SlowReadsDatabase;
@@ -13,6 +14,7 @@ import dev.pileus.domain.TestDatabase;
 import dev.pileus.domain.ThisMember;
 import dev.pileus.domain.peers.NoPeers;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -168,5 +170,21 @@ class PoolsOfOneServerTest {
                 400,
                 text,
                 () -> pools.create(new NewStoragePool("p", "dir", "", Map.of(key, value))));
+    }
+
+    @Test
+    void aFailedJoinDoesNotUndoAPoolThatTheServerHad() {
+        pools.create(new NewStoragePool("p", "dir", "", Map.of("source", "/own")));
+        var hooks = new PoolMemberHooks(pools).beforeJoin();
+        var undo = new ArrayList<Runnable>();
+
+        for (var source : List.of("", "/own")) {
+            var named = new MemberConfigKey("storage-pool", "p", "source", source, "");
+            assertThat(hooks.prepare(List.of(named), undo::add))
+                    .extracting(MemberConfigKey::value)
+                    .containsExactly("/own");
+        }
+
+        assertThat(undo).isEmpty();
     }
 }

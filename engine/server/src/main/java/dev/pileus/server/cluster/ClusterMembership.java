@@ -138,7 +138,9 @@ public final class ClusterMembership {
                         release.version().apiExtensions(),
                         architecture,
                         join.memberConfig());
-        JoinFailures.explain(new JoinProcedure(peers, endpoints, joins, hooks, join, request)::run);
+        var joining = hooks.stream().map(MemberHooks::beforeJoin).toList();
+        JoinFailures.explain(
+                new JoinProcedure(peers, endpoints, joins, joining, join, request)::run);
         liveness.told(Map.of());
         RoleRequest.awaitRole(peers, client);
         events.publish(
