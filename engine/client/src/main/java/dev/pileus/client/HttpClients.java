@@ -231,7 +231,7 @@ final class HttpClients implements AutoCloseable {
 
     /// Rejects a modifying request with 403, before sending, if the connection is read-only.
     void check(Endpoint endpoint, ApiRequest request) {
-        if (readOnly && !request.isReading() && !InternalCalls.isImageQuery(request)) {
+        if (readOnly && !request.isReading() && !InternalCalls.isSelect(request)) {
             throw new ClientException(
                     new Failure.Refused(
                             HttpURLConnection.HTTP_FORBIDDEN,

@@ -88,10 +88,12 @@ public final class InternalCalls {
                                 Collectors.mapping(row -> row[1], Collectors.toList())));
     }
 
-    /// Returns whether a request is the query of [#imageHolders], which only reads although it is a
-    /// `POST`.
-    static boolean isImageQuery(ApiRequest request) {
-        return request.equals(query("global", IMAGE_HOLDERS));
+    /// Returns whether a request is a single `SELECT`, which only reads although it is a `POST`.
+    static boolean isSelect(ApiRequest request) {
+        return request.body() instanceof Map<?, ?> body
+                && body.get("query") instanceof String text
+                && text.matches("SELECT [^;]*")
+                && request.equals(query("global", text));
     }
 
     private static ApiRequest query(String database, String query) {

@@ -88,6 +88,13 @@ public final class MemberCalls {
                 .change(member("DELETE", name).query("force", force ? "1" : ""));
     }
 
+    /// Removes the unlisted record that a failed join has left on Incus. Call it only for a name
+    /// that is not listed: other servers ignore `pending`, and remove a member of that name by
+    /// force.
+    public void removePending(String name) {
+        calls.change(member("DELETE", name).query("pending", "1").query("force", "1"));
+    }
+
     /// Returns a member's load, memory and pool usage. Refused with 501 by LXD 5.0, and with 500
     /// while the member is offline.
     public MemberState state(String name) {
