@@ -6,6 +6,7 @@ import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.internal.backup.pause.StopMarks;
 import dev.pileus.model.internal.planning.PlanFacts;
+import dev.pileus.model.internal.planning.Resuming;
 import dev.pileus.model.internal.steps.PlanRuns;
 import dev.pileus.model.internal.wiring.Contexts;
 import dev.pileus.model.internal.wiring.Requests;
@@ -82,7 +83,7 @@ public final class PlanApplication {
                 Consequences.areOfPlainWrite(file, facts)
                         ? Requests.plan(file.request(), facts)
                         : Requests.reviewed(file.request(), facts);
-        List<Remark> objections = begun ? List.of() : objections(facts, messages);
+        List<Remark> objections = begun ? List.of() : objections(plan, facts, messages);
         return new ReopenedPlan(
                 plan,
                 objections.stream().map(objection -> withLeftStopped(objection, image)).toList(),
@@ -99,11 +100,14 @@ public final class PlanApplication {
         return new Remark(objection.tone(), objection.headline(), new Phrase.Joined("\n", lines));
     }
 
-    private List<Remark> objections(PlanFacts facts, Messages messages) {
+    private List<Remark> objections(PlannedChange plan, PlanFacts facts, Messages messages) {
         try {
             file.cluster().verify(facts.image());
         } catch (PlanFileException other) {
             return List.of(new Remark(Tone.DANGER, other.words()));
+        }
+        if (plan instanceof Resuming resuming && resuming.resumes()) {
+            return List.of();
         }
         if (earlier.isPresent()) {
             return List.of(earlier.get());

@@ -11,6 +11,23 @@ public record InternalCapabilities(Server server) {
         return server.has("authorization_scriptlet");
     }
 
+    /// Returns whether a folder of a pool's name in the state directory prevents its creation. A
+    /// scan for unknown volumes leaves such a folder.
+    public boolean refusesLeftoverPoolFolders() {
+        return server.product() != Product.PILEUS;
+    }
+
+    /// Returns whether a recovered pool gets the source that its instances have recorded, instead
+    /// of the requested one.
+    public boolean recoversRecordedSource() {
+        return server.product() != Product.PILEUS;
+    }
+
+    /// Returns whether a failed join can leave a member that is not listed.
+    public boolean hidesPendingMembers() {
+        return server.product() == Product.INCUS;
+    }
+
     public boolean runsOciImages() {
         return server.has("instance_oci");
     }

@@ -13,6 +13,7 @@ import dev.pileus.model.internal.forms.FieldEdit;
 import dev.pileus.model.internal.forms.TagRequest;
 import dev.pileus.model.internal.instances.copies.CopyRequest;
 import dev.pileus.model.internal.instances.iso.IsoRequest;
+import dev.pileus.model.internal.join.MembershipRequest;
 import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.transfer.TransferRequest;
 import dev.pileus.model.internal.transfer.VolumeTransferRequest;
@@ -33,6 +34,7 @@ public final class RequestKinds {
                     PutBackRequest.class,
                     TransferRequest.class,
                     VolumeTransferRequest.class,
+                    MembershipRequest.class,
                     ApartRequest.class,
                     BalanceRequest.class,
                     ClusterCertificateRequest.class,

@@ -49,6 +49,17 @@ public record BackupRestorePlan(
         return omitted.isEmpty() && findings.whole();
     }
 
+    /// Returns whether nothing is restored only because the cluster has it already.
+    public boolean existsAlready() {
+        var exists = Phrase.of("restore.item.exists");
+        return !omitted.isEmpty() && omitted.stream().allMatch(left -> left.why().equals(exists));
+    }
+
+    /// Returns how what is restored differs from what was saved.
+    public List<Remark> differences() {
+        return findings.cautions();
+    }
+
     /// Something that will not be restored.
     record Omitted(String subject, Phrase why) {
         Phrase sentence() {

@@ -1,0 +1,300 @@
+package dev.pileus.model.internal.join;
+
+import dev.pileus.api.MemberUpdate;
+import dev.pileus.api.StoragePool.NewStoragePool;
+import dev.pileus.client.Endpoint;
+import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.internal.backup.restore.BackupLocation;
+import dev.pileus.model.internal.join.check.ClusterChecks;
+import dev.pileus.model.internal.join.check.ConflictChecks;
+import dev.pileus.model.internal.join.check.DataChecks;
+import dev.pileus.model.internal.join.check.IdentityChecks;
+import dev.pileus.model.internal.join.check.JoinCheck;
+import dev.pileus.model.internal.join.check.JoinCheck.Topic;
+import dev.pileus.model.internal.join.check.PoolSetup;
+import dev.pileus.model.internal.join.data.DataItem;
+import dev.pileus.model.internal.join.data.DataOrigins;
+import dev.pileus.model.internal.join.data.DataReturn;
+import dev.pileus.model.internal.join.data.DataReturn.Origin;
+import dev.pileus.model.internal.join.data.MemberArchives;
+import dev.pileus.model.internal.join.data.MemberRecords;
+import dev.pileus.model.internal.join.data.RecordReader;
+import dev.pileus.model.internal.join.run.JoinIntent;
+import dev.pileus.model.internal.join.run.JoinJournal;
+import dev.pileus.model.internal.join.run.JoinJournal.Stage;
+import dev.pileus.model.internal.join.run.JoinRun;
+import dev.pileus.model.internal.join.run.MembershipTasks;
+import dev.pileus.model.internal.join.server.ServerSurvey;
+import dev.pileus.model.internal.planning.Sources;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Plans a join or replacement from the present state of the cluster and the server. The journal of
+/// an interrupted run adds only what neither of them knows any more. Used for one plan.
+final class MembershipPlanner {
+    private final MembershipRequest request;
+    private final Sources sources;
+    private final ClusterImage cluster;
+    private final JoinJournal journal;
+    private final Optional<JoinJournal.Entry> earlier;
+    private final List<JoinCheck> checks = new ArrayList<>();
+
+    private MembershipPlanner(MembershipRequest request, Sources sources, ClusterImage cluster) {
+        this.request = request;
+        this.sources = sources;
+        this.cluster = cluster;
+        journal = JoinJournal.of(sources.book().directory(), cluster, name());
+        earlier = journal.read();
+    }
+
+    /// Reads the cluster anew, since a view of it may predate an earlier attempt; blocks.
+    ///
+    /// @throws dev.pileus.model.change.StepPlan.FailedException if the cluster, the server, the
+    ///   backups or the journal cannot be read
+    static MembershipPlan plan(MembershipRequest request, Sources sources, ClusterImage known) {
+        var obstacle = ClusterChecks.obstacle(known);
+        if (obstacle.isPresent()) {
+            return MembershipPlan.refused(request, List.of(obstacle.get()));
+        }
+        var server = request.target().server();
+        JoinJournal.of(sources.book().directory(), known, request.target().name())
+                .read()
+                .filter(entry -> entry.stage() == Stage.JOINING)
+                .ifPresent(_ -> JoinRun.awaitEarlierJoin(server, sources));
+        return new MembershipPlanner(
+                        request,
+                        sources,
+                        ServerSurvey.freshImage(sources.connection().api(), sources.clock()))
+                .plan();
+    }
+
+    private MembershipPlan plan() {
+        var joined = earlier.filter(this::hasJoined);
+        if (joined.isPresent()) {
+            var run = new JoinRun(sources, cluster, journal, joined.get().intent());
+            return new MembershipPlan(
+                    request,
+                    List.of(),
+                    Optional.empty(),
+                    Optional.of(run),
+                    new MembershipSteps(run).afterJoin(joined.get().stage()),
+                    true);
+        }
+        checkMember();
+        if (checks.stream().anyMatch(JoinCheck::isObstacle)) {
+            return MembershipPlan.refused(request, checks);
+        }
+        var server = request.target().server();
+        try (var opened = server.open(sources)) {
+            return IdentityChecks.standing(server, opened.server(), cluster)
+                    .map(obstacle -> MembershipPlan.refused(request, List.of(obstacle)))
+                    .orElseGet(() -> beforeJoin(opened));
+        }
+    }
+
+    /// The member of that name is the run's server only if the cluster trusts that server's
+    /// certificate.
+    private boolean hasJoined(JoinJournal.Entry entry) {
+        var certificate = entry.intent().target().server().certificate();
+        return entry.hasReached(Stage.JOINING)
+                && certificate.equals(request.target().server().certificate())
+                && cluster.member(name()).isPresent()
+                && cluster.certificates().stream()
+                        .anyMatch(trusted -> trusted.fingerprint().equals(certificate));
+    }
+
+    private void checkMember() {
+        var member = cluster.member(name());
+        var topic = Topic.of("name");
+        if (request instanceof MembershipRequest.Join join) {
+            checks.addAll(ClusterChecks.groups(cluster, join.groups()));
+            if (member.isEmpty()
+                    && earlier.filter(entry -> entry.intent().replaces()).isPresent()) {
+                checks.add(topic.obstacle("replacing", name(), journal.file().toString()));
+            }
+        } else if (member.isPresent()) {
+            checks.addAll(ClusterChecks.removal(cluster, member.get()));
+        } else if (earlier.filter(entry -> entry.intent().replaces()).isEmpty()) {
+            checks.add(topic.obstacle("noMember", name()));
+        }
+    }
+
+    private MembershipPlan beforeJoin(ClusterConnection opened) {
+        var image = ServerSurvey.freshImage(opened.api(), sources.clock());
+        var own =
+                RecordReader.ofServer(
+                        opened.api(),
+                        image,
+                        request instanceof MembershipRequest.Join join
+                                ? join.placement(cluster)
+                                : new MemberUpdate(List.of(), "", "", Map.of(), List.of()));
+        var former = replaces() ? Optional.of(deadMember()) : lostDatabase(own, image);
+        var records =
+                former.orElseGet(() ->
+                        ofSameServer()
+                                .map(intent -> own.completedBy(intent.records(), _ -> false))
+                                .orElse(own));
+        var review = new ServerReview.Reader(request, sources, cluster, former).read(opened, image);
+        checks.addAll(review.checks());
+        var data = origins(records, own, review);
+        var intent =
+                new JoinIntent(
+                        request.target(),
+                        replaces(),
+                        backups().orElse(null),
+                        review.address(),
+                        review.keys().effective(),
+                        records,
+                        adopted(review),
+                        data);
+        var conflicts =
+                new ConflictChecks(cluster, image, former.isPresent() ? List.of() : own.items());
+        checkOwnData(conflicts, own, former);
+        var run = new JoinRun(sources, cluster, journal, intent);
+        boolean resumes =
+                ofSameServer()
+                        .filter(saved ->
+                                saved.target().equals(request.target())
+                                        && saved.origins().equals(intent.origins()))
+                        .isPresent();
+        var definitions =
+                former.isPresent()
+                        ? new MembershipTasks.AddDefinitions(List.of(), List.of())
+                        : new MembershipTasks.AddDefinitions(
+                                conflicts.missingProjects(), conflicts.missingProfiles());
+        return new MembershipPlan(
+                request,
+                checks,
+                Optional.of(review),
+                Optional.of(run),
+                new MembershipSteps(run).all(request, review, definitions),
+                resumes);
+    }
+
+    /// Returns the dead member's records, with those that an earlier run has rescued or dropped.
+    private MemberRecords deadMember() {
+        var member = cluster.member(name());
+        if (member.isEmpty()) {
+            return earlier.orElseThrow().intent().records();
+        }
+        var listed =
+                RecordReader.ofMember(sources.connection().api(), cluster, member.get().member());
+        if (earlier.isEmpty()) {
+            return listed;
+        }
+        var entry = earlier.get();
+        var saved = entry.intent().records();
+        if (entry.stage() == Stage.REMOVED || entry.stage() == Stage.JOINING) {
+            return listed.with(saved.placement()).completedBy(saved, _ -> true);
+        }
+        var rescued = entry.intent().from(Origin.SHARED);
+        return listed.completedBy(
+                saved, item -> rescued.contains(item) && cluster.instance(item.key()).isPresent());
+    }
+
+    /// Returns the records that a server had before a join broke off and its database was reset.
+    private Optional<MemberRecords> lostDatabase(MemberRecords own, ClusterImage image) {
+        return ofSameServer()
+                .filter(intent -> !intent.records().items().isEmpty())
+                .filter(intent -> !intent.hasOwnDatabase() || image.definitions().pools().isEmpty())
+                .map(intent -> intent.records().with(own.placement()));
+    }
+
+    private List<DataReturn> origins(
+            MemberRecords records, MemberRecords own, ServerReview review) {
+        // An instance that the console has imported on the server has no record to restore.
+        var onDisks =
+                Stream.concat(
+                                own.items().stream().map(DataItem::withoutRecord),
+                                review.pools().stream()
+                                        .flatMap(pool -> pool.scan().volumes().stream())
+                                        .map(DataItem::of))
+                        .toList();
+        var archives = backups().map(from -> MemberArchives.read(from, name(), sources, cluster));
+        var data =
+                new DataOrigins(
+                                cluster,
+                                onDisks,
+                                item -> archives.flatMap(store -> store.find(item)))
+                        .of(records.items());
+        archives.ifPresent(store ->
+                store.cautions(data).stream()
+                        .filter(remark -> remark.tone() != Tone.NEUTRAL)
+                        .map(Topic.of("data")::warning)
+                        .forEach(checks::add));
+        // After the join, the server trusts only the cluster's clients.
+        boolean staysTrusted =
+                review.server().endpoint() instanceof Endpoint.Unix
+                        || sources.connection().api().firstEndpoint() instanceof Endpoint.Https;
+        checks.addAll(
+                new DataChecks(cluster, name(), records, data)
+                        .all(review.pools(), review.server().recovers() && staysTrusted));
+        return data;
+    }
+
+    /// A server that takes a former member's data may hold only what an earlier attempt has
+    /// imported.
+    private void checkOwnData(
+            ConflictChecks conflicts, MemberRecords own, Optional<MemberRecords> former) {
+        if (former.isEmpty() || (own.items().isEmpty() && ofSameServer().isEmpty())) {
+            checks.addAll(conflicts.all());
+            return;
+        }
+        var known =
+                Stream.concat(
+                                former.get().items().stream(),
+                                ofSameServer().stream()
+                                        .flatMap(intent -> intent.from(Origin.DISK).stream()))
+                        .map(DataItem::id)
+                        .collect(Collectors.toSet());
+        own.items().stream()
+                .filter(item -> !known.contains(item.id()))
+                .findFirst()
+                .ifPresent(item -> checks.add(Topic.of("data").obstacle("notEmpty", item.title())));
+    }
+
+    private List<NewStoragePool> adopted(ServerReview review) {
+        var pools = new ArrayList<NewStoragePool>();
+        var before = ofSameServer().map(JoinIntent::adopted).orElse(List.of());
+        for (var setup : review.pools()) {
+            if (setup.way() == PoolSetup.Way.ADOPTED) {
+                pools.add(setup.definition());
+            } else if (setup.way() == PoolSetup.Way.PRESENT) {
+                before.stream()
+                        .filter(pool -> pool.name().equals(setup.pool().name()))
+                        .forEach(pools::add);
+            }
+        }
+        return pools;
+    }
+
+    private Optional<JoinIntent> ofSameServer() {
+        return earlier.map(JoinJournal.Entry::intent)
+                .filter(intent ->
+                        intent.replaces() == replaces()
+                                && intent.target()
+                                        .server()
+                                        .certificate()
+                                        .equals(request.target().server().certificate()));
+    }
+
+    private Optional<BackupLocation> backups() {
+        return request instanceof MembershipRequest.Replace replace
+                ? replace.from()
+                : Optional.empty();
+    }
+
+    private boolean replaces() {
+        return request instanceof MembershipRequest.Replace;
+    }
+
+    private String name() {
+        return request.target().name();
+    }
+}

@@ -1,0 +1,121 @@
+package dev.pileus.model.internal.join;
+
+import dev.pileus.api.MemberUpdate;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.internal.backup.restore.BackupLocation;
+import dev.pileus.model.internal.join.run.JoinIntent;
+import dev.pileus.model.internal.join.run.JoinJournal;
+import dev.pileus.model.internal.join.server.JoinTarget;
+import dev.pileus.model.internal.join.server.JoiningServer;
+import dev.pileus.model.internal.planning.Footprint;
+import dev.pileus.model.internal.planning.Need;
+import dev.pileus.model.internal.planning.PlanFacts;
+import dev.pileus.model.internal.planning.PlanRequest;
+import dev.pileus.model.internal.planning.Sources;
+import dev.pileus.model.internal.rights.Right;
+import dev.pileus.model.join.ExpectedMember;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Subject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// A request that makes a server a member. Its plan rests on what that server answers, so it is
+/// computed while the server is read. After an interruption, the same request plans what is left.
+public sealed interface MembershipRequest extends PlanRequest, Need<MembershipPlan> {
+    JoinTarget target();
+
+    /// Adds a member, with the instances and volumes that the server has.
+    ///
+    /// @param failureDomain empty for the default one
+    /// @param groups empty for the default one
+    record Join(JoinTarget target, String failureDomain, List<String> groups)
+            implements MembershipRequest {
+        public Join {
+            groups = List.copyOf(groups);
+        }
+
+        MemberUpdate placement(ClusterImage cluster) {
+            boolean usual = groups.isEmpty() && cluster.capabilities().hasClusterGroups();
+            return new MemberUpdate(
+                    List.of(),
+                    failureDomain.isEmpty() ? ExpectedMember.DEFAULT : failureDomain,
+                    "",
+                    Map.of(),
+                    usual ? List.of(ExpectedMember.DEFAULT) : groups);
+        }
+    }
+
+    /// Removes a dead member by force, and gives the server its name, its place and its data.
+    ///
+    /// @param from the backups for what no disk holds
+    record Replace(JoinTarget target, Optional<BackupLocation> from) implements MembershipRequest {}
+
+    /// Returns the request that continues an unfinished run.
+    static MembershipRequest continuing(JoinIntent intent) {
+        var placement = intent.records().placement();
+        return intent.replaces()
+                ? new Replace(intent.target(), Optional.ofNullable(intent.backups()))
+                : new Join(intent.target(), placement.failureDomain(), placement.groups());
+    }
+
+    /// Works as [JoiningServer#identify], and also finds the server of an unfinished run, which
+    /// presents the cluster's certificate once it has joined.
+    static JoiningServer identify(
+            String member, String connection, String token, Sources sources, ClusterImage cluster) {
+        var earlier =
+                JoinJournal.of(sources.book().directory(), cluster, member)
+                        .read()
+                        .map(entry -> entry.intent().target().server())
+                        .filter(server ->
+                                server.endpoint(sources)
+                                        .equals(
+                                                new JoiningServer(
+                                                                connection.isBlank()
+                                                                        ? server.connection()
+                                                                        : connection,
+                                                                "")
+                                                        .endpoint(sources)));
+        try {
+            var found = JoiningServer.identify(connection, token, sources);
+            return found.certificate()
+                            .equals(cluster.server().environment().certificateFingerprint())
+                    ? earlier.orElse(found)
+                    : found;
+        } catch (FailedException unopened) {
+            return earlier.orElseThrow(() -> unopened);
+        }
+    }
+
+    @Override
+    default Subject subject() {
+        return new Entity.ExpectedMember(target().name());
+    }
+
+    @Override
+    default List<Need<?>> needs(ClusterImage image) {
+        return List.of(this);
+    }
+
+    @Override
+    default MembershipPlan read(Sources sources, ClusterImage image) {
+        return MembershipPlanner.plan(this, sources, image);
+    }
+
+    @Override
+    default MembershipPlan draft(PlanFacts facts) {
+        return facts.get(this);
+    }
+
+    @Override
+    default Footprint touches(PlanFacts facts) {
+        var footprint = Footprint.of(Right.ADMINISTER, new Entity.Console());
+        return this instanceof Replace ? footprint.removing(target().name()) : footprint;
+    }
+
+    @Override
+    default boolean plansRemainder() {
+        return true;
+    }
+}

@@ -1,0 +1,197 @@
+package dev.pileus.model.internal.join;
+
+import dev.pileus.api.HostDevices;
+import dev.pileus.client.HostAddress;
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.internal.calls.Reads;
+import dev.pileus.model.internal.join.check.AddressChecks;
+import dev.pileus.model.internal.join.check.IdentityChecks;
+import dev.pileus.model.internal.join.check.InterfaceChecks;
+import dev.pileus.model.internal.join.check.JoinCheck;
+import dev.pileus.model.internal.join.check.JoinCheck.Topic;
+import dev.pileus.model.internal.join.check.KeyChoice;
+import dev.pileus.model.internal.join.check.PoolChecks;
+import dev.pileus.model.internal.join.check.PoolSetup;
+import dev.pileus.model.internal.join.data.MemberRecords;
+import dev.pileus.model.internal.join.server.HostView;
+import dev.pileus.model.internal.join.server.OwnKeys;
+import dev.pileus.model.internal.join.server.OwnKeys.Owner;
+import dev.pileus.model.internal.join.server.PoolScan;
+import dev.pileus.model.internal.join.server.ServerSurvey;
+import dev.pileus.model.internal.planning.Sources;
+import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
+import dev.pileus.model.rolling.RollingRunner;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.MemberImage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// The comparison of a standalone server with the cluster: its version, address, disks and
+/// interfaces.
+///
+/// @param address at which it will join; empty if none is known
+public record ServerReview(
+        ServerSurvey server,
+        KeyChoice keys,
+        String address,
+        List<PoolSetup> pools,
+        List<JoinCheck> checks) {
+
+    /// Returns the disks to offer as the source of a pool.
+    public List<HostDevices.Disk> disks() {
+        return server.devices().orElse(HostDevices.NONE).storage().disks().stream()
+                .filter(disk -> !disk.mounted() && !disk.readOnly())
+                .toList();
+    }
+
+    /// Returns the interfaces to offer as the parent of a network.
+    public List<String> interfaces() {
+        return InterfaceChecks.offered(server);
+    }
+
+    /// Asks the server, the members and their hosts. It makes no token and formats no disk.
+    ///
+    /// @param former the records whose data is looked for on the server's disks
+    record Reader(
+            MembershipRequest request,
+            Sources sources,
+            ClusterImage cluster,
+            Optional<MemberRecords> former) {
+
+        ServerReview read(ClusterConnection opened, ClusterImage image) {
+            var target = request.target();
+            var keys = KeyChoice.of(cluster, defaults(), target.chosen());
+            var paths =
+                    OwnKeys.pools(cluster).stream()
+                            .flatMap(pool ->
+                                    PoolSetup.paths(
+                                            pool, keys.effective().of(Owner.POOL, pool.name()))
+                                            .stream())
+                            .toList();
+            var host =
+                    view(
+                            opened,
+                            target.name(),
+                            opened.api().firstEndpoint().toString(),
+                            AddressChecks.peers(cluster),
+                            paths);
+            var server = ServerSurvey.read(opened.api(), image, host);
+            var checks = new ArrayList<>(identity(opened));
+            var address =
+                    target.address().isBlank()
+                            ? server.suggestAddress(
+                                    former.flatMap(
+                                            records -> HostAddress.tryParse(records.address())),
+                                    AddressChecks.peers(cluster))
+                            : HostAddress.tryParse(target.address());
+            checks.addAll(
+                    address.map(known -> routes(new AddressChecks(cluster, server, known)))
+                            .orElse(List.of(Topic.of("address").obstacle("addressNeeded"))));
+            var pools =
+                    new PoolChecks(
+                                    cluster,
+                                    server,
+                                    keys,
+                                    former,
+                                    pool -> PoolScan.of(opened.api(), List.of(pool)))
+                            .all();
+            checks.addAll(keys.unknown());
+            pools.forEach(pool -> checks.add(pool.check()));
+            checks.addAll(new InterfaceChecks(cluster, server, keys).all());
+            return new ServerReview(
+                    server, keys, address.map(HostAddress::toString).orElse(""), pools, checks);
+        }
+
+        /// Returns the former member's keys. A shared pool has the same ones on all members.
+        private OwnKeys defaults() {
+            var keys = former.map(MemberRecords::keys).orElse(OwnKeys.NONE);
+            for (var pool : OwnKeys.pools(cluster)) {
+                if (cluster.capabilities().isShared(pool)) {
+                    keys =
+                            keys.with(
+                                    Owner.POOL,
+                                    pool.name(),
+                                    api().storagePools().getAt(contact(), pool.name()).config());
+                }
+            }
+            return keys;
+        }
+
+        private List<JoinCheck> identity(ClusterConnection opened) {
+            var checks =
+                    new IdentityChecks(
+                            cluster,
+                            opened.server(),
+                            request.target().name(),
+                            request instanceof MembershipRequest.Replace);
+            var asked =
+                    cluster.members().stream()
+                            .filter(member -> !member.isSilent())
+                            .map(MemberImage::name)
+                            .toList();
+            var answers =
+                    Reads.byKey(
+                            asked,
+                            member -> Reads.attempt(() -> api().server().get(member).value()));
+            var clock =
+                    IdentityChecks.clock(
+                            api().server().getDated("").date(),
+                            opened.api().server().getDated("").date(),
+                            api().server().getDated("").date());
+            return List.of(checks.version(answers), checks.freeName(), checks.certificate(), clock);
+        }
+
+        private List<JoinCheck> routes(AddressChecks checks) {
+            var own =
+                    checks.own(
+                            request instanceof MembershipRequest.Replace
+                                    ? request.target().name()
+                                    : "");
+            if (own.isObstacle()) {
+                return List.of(own, checks.outbound());
+            }
+            var url = cluster.member(contact()).map(member -> member.member().url()).orElse("");
+            return List.of(
+                    own,
+                    checks.outbound(),
+                    checks.inbound(
+                            contact(),
+                            view(
+                                    sources.connection(),
+                                    contact(),
+                                    url,
+                                    List.of(checks.address()),
+                                    List.of())));
+        }
+
+        private HostView view(
+                ClusterConnection connection,
+                String name,
+                String url,
+                List<HostAddress> peers,
+                List<String> paths) {
+            var access =
+                    RollingRunner.hosts(
+                                    sources.connection(),
+                                    sources.book().directory(),
+                                    sources.clock())
+                            .settings();
+            return HostView.read(
+                    connection,
+                    new DatabaseMember(name, url, "", Optional.empty()),
+                    access,
+                    peers,
+                    paths);
+        }
+
+        private String contact() {
+            return cluster.server().environment().serverName();
+        }
+
+        private ServerApi api() {
+            return sources.connection().api();
+        }
+    }
+}

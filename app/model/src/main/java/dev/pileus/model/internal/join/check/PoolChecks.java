@@ -1,0 +1,250 @@
+package dev.pileus.model.internal.join.check;
+
+import dev.pileus.api.Flags;
+import dev.pileus.api.StoragePool;
+import dev.pileus.api.StoragePool.NewStoragePool;
+import dev.pileus.client.ClientException;
+import dev.pileus.model.internal.join.check.JoinCheck.Topic;
+import dev.pileus.model.internal.join.check.PoolSetup.Way;
+import dev.pileus.model.internal.join.data.DataItem;
+import dev.pileus.model.internal.join.data.MemberRecords;
+import dev.pileus.model.internal.join.server.HostView.Content;
+import dev.pileus.model.internal.join.server.OwnKeys;
+import dev.pileus.model.internal.join.server.OwnKeys.Owner;
+import dev.pileus.model.internal.join.server.PoolScan;
+import dev.pileus.model.internal.join.server.ServerSurvey;
+import dev.pileus.model.internal.server.InternalCapabilities;
+import dev.pileus.model.store.ClusterImage;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/// Decides how a server gets each pool of the cluster. A source that may hold a former member's
+/// data is scanned and adopted, or refused, and never formatted.
+///
+/// @param former the records whose data is looked for on the sources; empty for a plain join
+/// @param scanner runs a [PoolScan] on the server
+public record PoolChecks(
+        ClusterImage cluster,
+        ServerSurvey server,
+        KeyChoice keys,
+        Optional<MemberRecords> former,
+        Function<NewStoragePool, PoolScan> scanner) {
+
+    /// Returns the set-up of each pool; blocks while it scans.
+    public List<PoolSetup> all() {
+        var setups = new ArrayList<PoolSetup>();
+        var sources = new HashSet<String>();
+        for (var pool : OwnKeys.pools(cluster)) {
+            var setup = of(pool);
+            var source = PoolSetup.source(setup.keys());
+            boolean repeated =
+                    setup.way() != Way.SHARED && !source.isEmpty() && !sources.add(source);
+            setups.add(repeated ? refused(pool, "sourceTwice", source) : setup);
+        }
+        return setups;
+    }
+
+    private PoolSetup of(StoragePool pool) {
+        var drivers = server.image().capabilities().storageDrivers();
+        if (!drivers.contains(pool.driver())) {
+            return refused(pool, "driverMissing", pool.driver());
+        }
+        boolean shared = cluster.capabilities().isShared(pool);
+        if (Flags.isOn(own(pool).getOrDefault("source.wipe", ""))
+                && (shared || former.isPresent())) {
+            return refused(pool, "noWipe", "");
+        }
+        var present = server.image().definitions().pool(pool.name());
+        if (present.isPresent()) {
+            return present(pool, present.get());
+        }
+        if (shared) {
+            return leftover(pool)
+                    .orElse(
+                            setup(
+                                    pool,
+                                    Way.SHARED,
+                                    topic(pool)
+                                            .unchecked("sharedPool", pool.name(), pool.driver())));
+        }
+        return former.isPresent() ? searched(pool, former.get()) : created(pool);
+    }
+
+    private PoolSetup present(StoragePool pool, StoragePool local) {
+        if (!local.driver().equals(pool.driver())) {
+            return refused(pool, "driverDiffers", local.driver());
+        }
+        var actual = PoolSetup.source(local.config());
+        var wanted = PoolSetup.source(keys.chosen().of(Owner.POOL, pool.name()));
+        if (!wanted.isEmpty()
+                && !wanted.equals(actual)
+                && !wanted.equals(local.config().get("volatile.initial_source"))) {
+            return refused(pool, "sourceDiffers", actual);
+        }
+        var source = Map.of(OwnKeys.SOURCE, actual);
+        var fine = PoolSetup.topic(pool, source).fine();
+        if (cluster.capabilities().isShared(pool)) {
+            return setup(pool, Way.SHARED, fine);
+        }
+        if (!server.recovers()) {
+            return expectsData(pool)
+                    ? refused(pool, "noRecovery", "")
+                    : setup(pool, Way.PRESENT, fine);
+        }
+        try {
+            return new PoolSetup(
+                    pool, source, Way.PRESENT, scanner.apply(PoolScan.known(pool.name())), fine);
+        } catch (ClientException failure) {
+            return refused(pool, "scanFailed", failure.reason());
+        }
+    }
+
+    /// Looks for a former member's data. Where the console cannot see whether it is there, only a
+    /// source that the user has named gives it up.
+    private PoolSetup searched(StoragePool pool, MemberRecords records) {
+        var source = PoolSetup.source(own(pool));
+        boolean guarded =
+                expectsData(pool)
+                        && !keys.chosen().of(Owner.POOL, pool.name()).containsKey(OwnKeys.SOURCE);
+        if (guarded && !records.keysKnown()) {
+            return refused(pool, "sourceUnknown", "");
+        }
+        var content = server.host().at(PoolSetup.place(pool, source)).content();
+        if (content.holdsNothing() || (content == Content.FILES && !source.isEmpty())) {
+            return created(pool);
+        }
+        if (!server.recovers()) {
+            return guarded || content != Content.UNKNOWN
+                    ? refused(pool, "noRecovery", "")
+                    : created(pool);
+        }
+        if (content == Content.UNKNOWN && source.isEmpty() && !pool.driver().equals("dir")) {
+            return guarded ? refused(pool, "loopUnknown", "") : created(pool);
+        }
+        var unmountable = mountFailure(pool);
+        if (unmountable.isPresent()) {
+            return guarded || content != Content.UNKNOWN
+                    ? refused(pool, "scanFailed", unmountable.get())
+                    : created(pool);
+        }
+        return adopted(pool, records);
+    }
+
+    /// Tries to mount a source under another name, since a failed scan leaves a folder that would
+    /// keep the pool from being created.
+    private Optional<String> mountFailure(StoragePool pool) {
+        var source = PoolSetup.source(own(pool));
+        if (source.isEmpty() || !capabilities().refusesLeftoverPoolFolders()) {
+            return Optional.empty();
+        }
+        try {
+            var _ =
+                    scanner.apply(
+                            new NewStoragePool(
+                                    "pileus-probe",
+                                    pool.driver(),
+                                    "",
+                                    PoolSetup.definition(pool, recoveryKeys(pool)).config()));
+            return Optional.empty();
+        } catch (ClientException failure) {
+            return Optional.of(failure.reason())
+                    .filter(reason -> reason.contains("Failed mounting pool"))
+                    .map(reason -> reason.replace("pileus-probe", pool.name()));
+        }
+    }
+
+    private PoolSetup adopted(StoragePool pool, MemberRecords records) {
+        var own = recoveryKeys(pool);
+        PoolScan scan;
+        try {
+            scan = scanner.apply(PoolSetup.definition(pool, own));
+        } catch (ClientException failure) {
+            return refused(pool, "scanFailed", failure.reason());
+        }
+        var source = PoolSetup.source(own);
+        var recorded = PoolSetup.source(records.keys().of(Owner.POOL, pool.name()));
+        boolean hasInstances =
+                scan.volumes().stream()
+                        .map(DataItem::of)
+                        .anyMatch(item -> item.type() == DataItem.Type.INSTANCE);
+        if (hasInstances
+                && capabilities().recoversRecordedSource()
+                && recorded.startsWith("/")
+                && !source.isEmpty()
+                && !source.equals(recorded)) {
+            return refused(pool, "sourceMoved", recorded);
+        }
+        var check =
+                scan.volumes().isEmpty()
+                                && !PoolSetup.source(own(pool)).isEmpty()
+                                && !source.equals(recorded)
+                        ? topic(pool).warning("adoptedEmpty", pool.name(), source)
+                        : topic(pool).fine();
+        return new PoolSetup(pool, own, Way.ADOPTED, scan, check);
+    }
+
+    /// Adds the keys that a server derives only when it creates a pool.
+    private Map<String, String> recoveryKeys(StoragePool pool) {
+        var own = new TreeMap<>(own(pool));
+        var source = PoolSetup.source(own);
+        if (source.isEmpty()) {
+            server.host()
+                    .directory()
+                    .ifPresent(state ->
+                            own.put(OwnKeys.SOURCE, state + "/" + PoolSetup.place(pool, "")));
+        }
+        if (pool.driver().matches("zfs|lvm")) {
+            own.putIfAbsent(
+                    pool.driver().equals("zfs") ? "zfs.pool_name" : "lvm.vg_name",
+                    PoolSetup.place(pool, source).isEmpty() ? source : pool.name());
+        }
+        return own;
+    }
+
+    private PoolSetup created(StoragePool pool) {
+        var setup = setup(pool, Way.CREATED, new NewPoolCheck(server, pool, own(pool)).result());
+        return setup.check().isObstacle() ? setup : leftover(pool).orElse(setup);
+    }
+
+    private Optional<PoolSetup> leftover(StoragePool pool) {
+        var content = server.host().at(PoolSetup.folder(pool)).content();
+        return server.host()
+                .directory()
+                .filter(_ ->
+                        capabilities().refusesLeftoverPoolFolders() && content != Content.ABSENT)
+                .map(state ->
+                        refused(pool, "leftoverFolder", state + "/" + PoolSetup.folder(pool)));
+    }
+
+    private boolean expectsData(StoragePool pool) {
+        return former.filter(records -> records.hasDataIn(pool.name())).isPresent();
+    }
+
+    /// Refuses a pool with a text whose arguments are the pool's name, a detail and the pool's
+    /// driver.
+    private PoolSetup refused(StoragePool pool, String key, String detail) {
+        return setup(
+                pool, Way.PRESENT, topic(pool).obstacle(key, pool.name(), detail, pool.driver()));
+    }
+
+    private PoolSetup setup(StoragePool pool, Way way, JoinCheck check) {
+        return new PoolSetup(pool, own(pool), way, PoolScan.EMPTY, check);
+    }
+
+    private Map<String, String> own(StoragePool pool) {
+        return keys.effective().of(Owner.POOL, pool.name());
+    }
+
+    private Topic topic(StoragePool pool) {
+        return PoolSetup.topic(pool, own(pool));
+    }
+
+    private InternalCapabilities capabilities() {
+        return new InternalCapabilities(server.image().server());
+    }
+}

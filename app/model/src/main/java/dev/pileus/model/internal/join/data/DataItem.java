@@ -1,0 +1,113 @@
+package dev.pileus.model.internal.join.data;
+
+import dev.pileus.api.Instance;
+import dev.pileus.api.StorageVolume;
+import dev.pileus.model.change.internal.DataIdentity;
+import dev.pileus.model.internal.backup.restore.DeviceReferences;
+import dev.pileus.model.internal.effect.Affected;
+import dev.pileus.model.internal.join.server.PoolScan;
+import dev.pileus.model.store.InstanceKey;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// An instance, custom volume or bucket of a member, with the record that a join or a removal
+/// drops.
+///
+/// @param pool empty if the cluster does not tell an instance's pool
+/// @param instance null unless its configuration could be read
+/// @param volume null unless it is a custom volume that had a record
+public record DataItem(
+        Type type,
+        String project,
+        String pool,
+        String name,
+        Power power,
+        List<Snapshot> snapshots,
+        @Nullable Instance instance,
+        @Nullable StorageVolume volume) {
+    public enum Type {
+        INSTANCE,
+        VOLUME,
+        BUCKET
+    }
+
+    /// Whether an instance ran when its member was last heard.
+    public enum Power {
+        RUNNING,
+        STOPPED,
+        UNKNOWN
+    }
+
+    /// What a recovery does not bring back of a snapshot.
+    ///
+    /// @param expiresAt null if it does not expire
+    public record Snapshot(String name, String description, @Nullable Instant expiresAt) {}
+
+    public DataItem {
+        Stream.of(type, project, pool, name, power).forEach(Objects::requireNonNull);
+        snapshots = List.copyOf(snapshots);
+    }
+
+    /// Returns the item of a volume that a scan has found, which has no record.
+    public static DataItem of(PoolScan.Volume found) {
+        var type =
+                switch (found.type()) {
+                    case "volume" -> Type.VOLUME;
+                    case "bucket" -> Type.BUCKET;
+                    default -> Type.INSTANCE;
+                };
+        return new DataItem(
+                type,
+                found.project(),
+                found.pool(),
+                found.name(),
+                Power.STOPPED,
+                List.of(),
+                null,
+                null);
+    }
+
+    /// Returns a text that tells the item from all others of its member.
+    public String id() {
+        return String.join("/", type.name(), project, pool, name);
+    }
+
+    public InstanceKey key() {
+        return new InstanceKey(project, name);
+    }
+
+    /// Returns the name for users, such as `web (team)` or `fast/data`.
+    public String title() {
+        return new InstanceKey(project, type == Type.INSTANCE ? name : pool + "/" + name).title();
+    }
+
+    public Affected affected() {
+        return (type == Type.INSTANCE ? Affected.Type.INSTANCE : Affected.Type.VOLUME)
+                .named(title());
+    }
+
+    /// Returns what tells the item from a namesake; empty without a record.
+    public Optional<DataIdentity> identity() {
+        return Optional.ofNullable(instance)
+                .map(DataIdentity::of)
+                .or(() -> Optional.ofNullable(volume).map(saved -> DataIdentity.of(pool, saved)));
+    }
+
+    /// Returns an instance's devices, with those of its profiles; none without a record.
+    public Stream<DeviceReferences> devices() {
+        return DeviceReferences.of(instance == null ? Map.of() : instance.expandedDevices());
+    }
+
+    public DataItem withoutRecord() {
+        return new DataItem(type, project, pool, name, Power.STOPPED, List.of(), null, null);
+    }
+
+    DataItem with(Power other) {
+        return new DataItem(type, project, pool, name, other, snapshots, instance, volume);
+    }
+}

@@ -1,0 +1,79 @@
+package dev.pileus.model.internal.join.data;
+
+import dev.pileus.model.internal.backup.restore.DeviceReferences;
+import dev.pileus.model.internal.join.data.DataReturn.Origin;
+import dev.pileus.model.internal.join.server.PoolScan;
+import dev.pileus.model.store.ClusterImage;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/// Decides where each instance and volume of a member comes back from.
+///
+/// @param onDisks what the joining server's local pools were seen to hold
+/// @param archives finds the newest copy of an item in the backups
+public record DataOrigins(
+        ClusterImage cluster,
+        List<DataItem> onDisks,
+        Function<DataItem, Optional<DataReturn.Archive>> archives) {
+
+    /// Returns the origins, the worst first. They include what only the disks hold, since a
+    /// recovery imports all that it finds.
+    public List<DataReturn> of(List<DataItem> recorded) {
+        var items = new TreeMap<String, DataItem>();
+        onDisks.forEach(item -> items.put(item.id(), item));
+        var found = Set.copyOf(items.keySet());
+        recorded.forEach(item -> items.put(item.id(), item));
+        var placed = items.values().stream().map(item -> place(item, found)).toList();
+        var lost =
+                placed.stream()
+                        .filter(data -> data.origin() == Origin.NOWHERE)
+                        .map(data -> data.item().id())
+                        .collect(Collectors.toSet());
+        return placed.stream()
+                .map(data ->
+                        new DataReturn(
+                                data.item(),
+                                data.origin(),
+                                data.archive(),
+                                starts(data.item(), lost)))
+                .sorted(Comparator.comparing(DataReturn::origin))
+                .toList();
+    }
+
+    private DataReturn place(DataItem item, Set<String> found) {
+        if (cluster.definitions()
+                .pool(item.pool())
+                .filter(cluster.capabilities()::isShared)
+                .isPresent()) {
+            return new DataReturn(item, Origin.SHARED, null, false);
+        }
+        if (found.contains(item.id())) {
+            return new DataReturn(item, Origin.DISK, null, false);
+        }
+        var archive = archives.apply(item);
+        return new DataReturn(
+                item,
+                archive.isPresent() ? Origin.BACKUP : Origin.NOWHERE,
+                archive.orElse(null),
+                false);
+    }
+
+    private boolean starts(DataItem item, Set<String> lost) {
+        var home = cluster.definitions().home(item.project(), "features.storage.volumes");
+        return item.power() == DataItem.Power.RUNNING
+                && !lost.contains(item.id())
+                && item.devices()
+                        .filter(DeviceReferences::needsVolume)
+                        .map(disk ->
+                                DataItem.of(
+                                                new PoolScan.Volume(
+                                                        "volume", home, disk.pool(), disk.volume()))
+                                        .id())
+                        .noneMatch(lost::contains);
+    }
+}

@@ -1,0 +1,158 @@
+package dev.pileus.model.internal.join.run;
+
+import dev.pileus.api.ConfigUpdate;
+import dev.pileus.api.InstanceSnapshot;
+import dev.pileus.api.StorageVolume;
+import dev.pileus.api.VolumeSnapshot;
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.internal.calls.Reads;
+import dev.pileus.model.internal.join.data.DataItem;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.readback.ResultFinding;
+import dev.pileus.model.internal.resource.EditableInstance;
+import dev.pileus.model.internal.steps.StepContext;
+import dev.pileus.model.internal.stored.StoredObjects;
+import dev.pileus.model.internal.stored.StoredValues;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.text.Phrase;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/// Writes an item's saved record over the one that a recovery has made. A recovered volume has only
+/// default keys, and recovered snapshots never expire.
+///
+/// @param member empty on a standalone server
+record ItemSettings(DataItem item, String member) {
+
+    void restore(StepContext context) {
+        restoreInstance(context);
+        restoreVolume(context.server());
+        for (var snapshot : item.snapshots()) {
+            restore(context, snapshot);
+        }
+    }
+
+    /// Returns what holds once the settings are restored.
+    Postcondition expected() {
+        var instance = item.instance();
+        var volume = item.volume();
+        return switch (item.type()) {
+            case INSTANCE ->
+                    StoredObjects.instance(item.key())
+                            .has(
+                                    StoredValues.with(
+                                            lasting(
+                                                    instance == null
+                                                            ? Map.of()
+                                                            : StoredValues.of(
+                                                                    new EditableInstance()
+                                                                            .fields(instance))),
+                                            "location",
+                                            member));
+            case VOLUME ->
+                    StoredObjects.volume(
+                                    new Entity.Volume(
+                                            item.pool(), item.project(), item.name(), member))
+                            .has(lasting(volume == null ? Map.of() : volume.config()));
+            case BUCKET ->
+                    StoredObjects.ifPresent(
+                                    Phrase.verbatim(item.title()),
+                                    now ->
+                                            now
+                                                    .server()
+                                                    .volumes()
+                                                    .buckets(item.project(), item.pool())
+                                                    .stream()
+                                                    .map(StorageVolume::name)
+                                                    .anyMatch(item.name()::equals))
+                            .exists();
+        };
+    }
+
+    /// Keeps the recovered `volatile` keys, which describe the files as they are on this host, and
+    /// adds the saved MAC addresses.
+    private void restoreInstance(StepContext context) {
+        var saved = item.instance();
+        if (saved == null) {
+            return;
+        }
+        var calls = context.server().instances();
+        var recovered = calls.get(item.project(), item.name()).value();
+        var config = new HashMap<>(recovered.config());
+        config.keySet().removeIf(key -> !isVolatile(key));
+        for (var entry : saved.config().entrySet()) {
+            if (!isVolatile(entry.getKey())
+                    || entry.getKey().matches("volatile\\.[^.]+\\.hwaddr")) {
+                config.put(entry.getKey(), entry.getValue());
+            }
+        }
+        var update = saved.writable().withConfig(config);
+        if (!update.equals(recovered.writable())) {
+            context.finish(
+                    calls.update(item.project(), item.name(), update, ""),
+                    JoinRun.OPERATION_TIMEOUT);
+        }
+    }
+
+    /// Includes `volatile.idmap.last`, without which a server would shift the files' owners twice.
+    /// LXD lets no volume change its UUID.
+    void restoreVolume(ServerApi server) {
+        var saved = item.volume();
+        if (saved == null) {
+            return;
+        }
+        var calls = server.collections().at(member);
+        var recovered = calls.get(path(), item.project(), StorageVolume.class).value();
+        var config = new HashMap<>(saved.config());
+        config.compute("volatile.uuid", (key, _) -> recovered.config().get(key));
+        var update = new ConfigUpdate(saved.description(), config);
+        if (!update.equals(recovered.writable())) {
+            calls.update(path(), item.project(), update, "");
+        }
+    }
+
+    private void restore(StepContext context, DataItem.Snapshot saved) {
+        boolean ofInstance = item.type() == DataItem.Type.INSTANCE;
+        var calls = context.server().collections().at(ofInstance ? "" : member);
+        var path = Stream.concat(path().stream(), Stream.of("snapshots", saved.name())).toList();
+        var expiry = saved.expiresAt();
+        if (Reads.ifFound(() -> calls.get(path, item.project(), JsonNode.class)).isEmpty()) {
+            context.readBack()
+                    .found(
+                            ResultFinding.differs(
+                                    Phrase.of(
+                                            "joining.result.noSnapshot",
+                                            item.title(),
+                                            saved.name()),
+                                    Phrase.of("joining.result.noSnapshot.advice")));
+        } else if (ofInstance && expiry != null) {
+            calls.update(path, item.project(), new InstanceSnapshot.SnapshotUpdate(expiry), "");
+        } else if (!ofInstance && (expiry != null || !saved.description().isEmpty())) {
+            calls.update(
+                    path,
+                    item.project(),
+                    new VolumeSnapshot.VolumeSnapshotUpdate(saved.description(), expiry),
+                    "");
+        }
+    }
+
+    private List<String> path() {
+        return item.type() == DataItem.Type.INSTANCE
+                ? List.of("instances", item.name())
+                : List.of(
+                        "storage-pools", item.pool(), "volumes", StorageVolume.CUSTOM, item.name());
+    }
+
+    private static Map<String, String> lasting(Map<String, String> values) {
+        var lasting = new HashMap<>(values);
+        lasting.keySet().removeIf(ItemSettings::isVolatile);
+        return lasting;
+    }
+
+    private static boolean isVolatile(String key) {
+        return key.startsWith("volatile.");
+    }
+}

@@ -1,0 +1,207 @@
+package dev.pileus.model.internal.join.run;
+
+import dev.pileus.api.ConfigUpdate;
+import dev.pileus.api.Network;
+import dev.pileus.api.Network.NewNetwork;
+import dev.pileus.api.Profile;
+import dev.pileus.api.Profile.NewProfile;
+import dev.pileus.api.Profile.ProfileUpdate;
+import dev.pileus.api.Project;
+import dev.pileus.api.Project.NewProject;
+import dev.pileus.api.StoragePool;
+import dev.pileus.api.StoragePool.NewStoragePool;
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.internal.calls.Reads;
+import dev.pileus.model.internal.join.data.DataItem;
+import dev.pileus.model.internal.join.data.DataReturn.Origin;
+import dev.pileus.model.internal.join.server.OwnKeys;
+import dev.pileus.model.internal.join.server.OwnKeys.Owner;
+import dev.pileus.model.internal.join.server.PoolScan;
+import dev.pileus.model.internal.readback.ResultFinding;
+import dev.pileus.model.internal.steps.ContextTask;
+import dev.pileus.model.internal.steps.StepContext;
+import dev.pileus.model.store.ClusterDefinitions;
+import dev.pileus.model.text.Phrase;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Gives a standalone server the old member's local pools. A join keeps a pool that the server has,
+/// also if it fails. The import of their volumes shows that they can be recovered while the old
+/// member's records still exist, and keeps the pools from being deleted as unused.
+///
+/// @param created the local pools that hold nothing to adopt
+public record PoolAdoption(JoinRun run, List<NewStoragePool> created) implements ContextTask {
+    private static final Pattern DEPENDENCY =
+            Pattern.compile("(Project|Profile|Network) \"([^\"]+)\"(?: in project \"([^\"]+)\")?");
+
+    @Override
+    public void run(StepContext context) {
+        try (var opened = run.openServer()) {
+            var server = opened.api();
+            var pools = new TreeMap<String, NewStoragePool>();
+            run.intent()
+                    .from(Origin.DISK)
+                    .forEach(item -> pools.put(item.pool(), PoolScan.known(item.pool())));
+            run.intent().adopted().forEach(pool -> pools.put(pool.name(), pool));
+            var present = server.storagePools().list().stream().map(StoragePool::name).toList();
+            created.stream()
+                    .filter(pool -> !present.contains(pool.name()))
+                    .forEach(server.storagePools()::create);
+            if (!pools.isEmpty()) {
+                adopt(server, List.copyOf(pools.values()));
+            }
+            server.storagePools().list().forEach(pool -> align(server, pool));
+            run.intent().from(Origin.DISK).forEach(item -> verify(server, item));
+        }
+        context.readBack().found(ResultFinding.holds(Phrase.of("joining.result.prepared")));
+    }
+
+    private void adopt(ServerApi server, List<NewStoragePool> pools) {
+        // A scan names the profiles and networks of a project only once that exists.
+        PoolScan.of(server, pools).missing().forEach(missing -> provide(server, missing));
+        PoolScan.of(server, pools).missing().forEach(missing -> provide(server, missing));
+        for (var project : server.projects().list()) {
+            definitions()
+                    .profile(project.name(), "default")
+                    .ifPresent(profile -> copy(server, profile));
+        }
+        PoolScan.importAll(server, pools);
+        for (var pool : run.intent().adopted()) {
+            var wanted = pool.config().getOrDefault(OwnKeys.SOURCE, "");
+            var stored =
+                    server.storagePools()
+                            .get(pool.name())
+                            .value()
+                            .config()
+                            .getOrDefault(OwnKeys.SOURCE, "");
+            if (stored.startsWith("/") && !wanted.isEmpty() && !stored.equals(wanted)) {
+                throw new FailedException(
+                        Phrase.of("joining.run.otherSource", pool.name(), stored, wanted));
+            }
+        }
+    }
+
+    /// Creates a definition that the volumes need. The join replaces it by the cluster's.
+    private void provide(ServerApi server, String missing) {
+        Supplier<FailedException> unavailable =
+                () -> new FailedException(Phrase.of("joining.run.dependency", missing));
+        var named = DEPENDENCY.matcher(missing);
+        if (!named.matches()) {
+            throw unavailable.get();
+        }
+        var name = named.group(2);
+        switch (named.group(1)) {
+            case "Project" -> copy(server, definitions().project(name).orElseThrow(unavailable));
+            case "Profile" ->
+                    copy(
+                            server,
+                            definitions()
+                                    .profile(
+                                            definitions().home(named.group(3), "features.profiles"),
+                                            name)
+                                    .orElseThrow(unavailable));
+            default ->
+                    copy(
+                            server,
+                            OwnKeys.networks(run.cluster()).stream()
+                                    .filter(network -> network.name().equals(name))
+                                    .findFirst()
+                                    .orElseThrow(unavailable));
+        }
+    }
+
+    private static void copy(ServerApi server, Project project) {
+        var features = new HashMap<>(project.config());
+        features.keySet().removeIf(key -> !key.startsWith("features."));
+        server.projects().create(newProject(project.name(), "", features));
+    }
+
+    /// Turns off the features that a configuration lacks, since a new project would get them.
+    static NewProject newProject(String name, String description, Map<String, String> config) {
+        var explicit = new HashMap<>(config);
+        Stream.of("features.profiles", "features.images", "features.storage.volumes")
+                .forEach(key -> explicit.putIfAbsent(key, "false"));
+        return new NewProject(name, description, explicit);
+    }
+
+    /// Copies a profile's keys, which decide a container's ID map. Its devices may need what only
+    /// the cluster has.
+    private static void copy(ServerApi server, Profile profile) {
+        if (Reads.ifFound(() -> server.profiles().get(profile.project(), profile.name()))
+                .isEmpty()) {
+            server.profiles()
+                    .create(
+                            profile.project(),
+                            new NewProfile(profile.name(), "", profile.config(), Map.of()));
+        } else {
+            server.profiles()
+                    .update(
+                            profile.project(),
+                            profile.name(),
+                            new ProfileUpdate("", profile.config(), Map.of()),
+                            "");
+        }
+    }
+
+    private void copy(ServerApi server, Network network) {
+        var config = Owner.NETWORK.common(network.config());
+        config.keySet().removeIf(key -> key.matches("security\\.acls.*|dns\\.zone\\..*"));
+        config.putAll(run.intent().keys().of(Owner.NETWORK, network.name()));
+        var calls = server.networks();
+        if (Reads.ifFound(() -> calls.get(Project.DEFAULT, network.name()))
+                .filter(found -> found.value().managed())
+                .isEmpty()) {
+            calls.create(
+                    Project.DEFAULT, new NewNetwork(network.name(), network.type(), "", config));
+            // Drops the defaults that a creation adds, at which the join would fail.
+            calls.update(Project.DEFAULT, network.name(), new ConfigUpdate("", config), "");
+        }
+    }
+
+    /// Drops the keys that the cluster's pool no longer has. An import takes them from an
+    /// instance's record, and the join would fail at them.
+    private void align(ServerApi server, StoragePool pool) {
+        var config = new HashMap<>(pool.config());
+        var outdated = new HashSet<>(Owner.POOL.common(config).keySet());
+        outdated.removeAll(definitions().pool(pool.name()).orElse(pool).config().keySet());
+        if (config.keySet().removeAll(outdated)) {
+            server.storagePools()
+                    .update(pool.name(), new ConfigUpdate(pool.description(), config), "");
+        }
+    }
+
+    /// Fails unless the disk holds this very instance. Gives a volume its ID map, in case the host
+    /// boots and starts its user.
+    private static void verify(ServerApi server, DataItem item) {
+        if (item.type() == DataItem.Type.VOLUME) {
+            new ItemSettings(item, "").restoreVolume(server);
+        }
+        if (item.type() != DataItem.Type.INSTANCE) {
+            return;
+        }
+        var uuid =
+                server.instances()
+                        .get(item.project(), item.name())
+                        .value()
+                        .volatileKey("volatile.uuid");
+        var saved =
+                Optional.ofNullable(item.instance())
+                        .map(instance -> instance.volatileKey("volatile.uuid"))
+                        .orElse("");
+        if (!uuid.isEmpty() && !saved.isEmpty() && !uuid.equals(saved)) {
+            throw new FailedException(Phrase.of("joining.run.otherInstance", item.title()));
+        }
+    }
+
+    private ClusterDefinitions definitions() {
+        return run.cluster().definitions();
+    }
+}

@@ -1,0 +1,153 @@
+package dev.pileus.model.internal.join.run;
+
+import dev.pileus.api.MemberConfigKey;
+import dev.pileus.api.Network;
+import dev.pileus.api.StoragePool;
+import dev.pileus.client.Accepted;
+import dev.pileus.client.ClientException;
+import dev.pileus.client.ClusterCalls.ClusterJoin;
+import dev.pileus.client.HostAddress;
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.internal.calls.Reads;
+import dev.pileus.model.internal.join.run.JoinJournal.Stage;
+import dev.pileus.model.internal.join.server.OwnKeys;
+import dev.pileus.model.internal.join.server.OwnKeys.Owner;
+import dev.pileus.model.internal.power.InstanceStop;
+import dev.pileus.model.internal.readback.Expecting;
+import dev.pileus.model.internal.readback.Postcondition;
+import dev.pileus.model.internal.state.ShutdownLimit;
+import dev.pileus.model.internal.steps.ContextTask;
+import dev.pileus.model.internal.steps.OperationEnd;
+import dev.pileus.model.internal.steps.OperationWatch;
+import dev.pileus.model.internal.steps.StepContext;
+import dev.pileus.model.internal.stored.StoredObjects;
+import dev.pileus.model.join.JoinPlacement;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Phrase;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Stops a server's instances, makes a token, and joins the server with it. The token never leaves
+/// this step.
+public record ServerJoin(JoinRun run) implements ContextTask, Expecting {
+    private static final Duration JOIN_TIMEOUT = Duration.ofMinutes(30);
+
+    @Override
+    public List<Postcondition> postconditions() {
+        return List.of(StoredObjects.member(run.name()).exists());
+    }
+
+    @Override
+    public void run(StepContext context) {
+        try (var opened = run.openServer()) {
+            var there = context.withServer(opened.api());
+            var cleanup = JoinCleanup.before(run, opened.api());
+            Optional<Phrase> failure;
+            try {
+                stopInstances(there);
+                failure = join(context.server(), opened.api(), cleanup);
+            } catch (ClientException | FailedException early) {
+                failure = Optional.of(FailedException.wordsOf(early));
+            }
+            if (failure.isPresent()) {
+                var words = new ArrayList<>(List.of(failure.get()));
+                words.addAll(cleanup.afterFailure(there.uncancellable()));
+                throw new FailedException(
+                        Phrase.of("join.here.fail", run.name()), new Phrase.Joined("\n", words));
+            }
+        }
+        if (!JoinRun.SETTLING.until(this::hasJoined)) {
+            throw new FailedException(
+                    Phrase.of("join.here.unknown", run.name()),
+                    Phrase.of("joining.run.unconfirmed"));
+        }
+    }
+
+    /// Also rewrites the record beside each instance's files, from which it is recovered.
+    private void stopInstances(StepContext there) {
+        var calls = there.server().instances();
+        var planned =
+                run.intent().data().stream()
+                        .map(data -> data.item().key())
+                        .collect(Collectors.toSet());
+        for (var instance : calls.list()) {
+            if (!planned.contains(InstanceKey.of(instance))) {
+                throw new FailedException(Phrase.of("joining.run.changed"));
+            }
+            if (instance.isUp()) {
+                InstanceStop.shutDown(there, ShutdownLimit.forDiskWork(instance));
+            }
+            if (run.intent().hasOwnDatabase()) {
+                var stopped = calls.get(instance.project(), instance.name());
+                there.finish(
+                        calls.update(
+                                instance.project(),
+                                instance.name(),
+                                stopped.value().writable(),
+                                stopped.etag()),
+                        JoinRun.OPERATION_TIMEOUT);
+            }
+        }
+    }
+
+    /// Returns the server's words if it has given up. Without its answer the join may still
+    /// succeed, so nothing may be cleaned up then.
+    private Optional<Phrase> join(ServerApi cluster, ServerApi server, JoinCleanup cleanup) {
+        run.reach(Stage.JOINING);
+        JoinRun.SETTLING.run(
+                cleanup::inCluster, ClientException.class, ClientException::isOutcomeUnknown);
+        var contact = cluster.server().get().environment();
+        var address = HostAddress.parse(cluster.members().get(contact.serverName()).value().url());
+        var token = cluster.joinTokens().create(run.name());
+        var request =
+                new ClusterJoin(
+                        run.name(),
+                        run.intent().address(),
+                        address.toString(),
+                        contact.certificate(),
+                        token.encode(),
+                        memberConfig(cleanup));
+        try {
+            if (server.cluster().join(request) instanceof Accepted.Running(var operation)
+                    && new OperationWatch(server, operation).await(JOIN_TIMEOUT)
+                            instanceof OperationEnd.Failed failed) {
+                return failed.problem();
+            }
+            return Optional.empty();
+        } catch (ClientException failure) {
+            return OperationWatch.isRejection(failure)
+                    ? Optional.of(ErrorTexts.of(failure))
+                    : Optional.empty();
+        }
+    }
+
+    /// Leaves out the pools and networks that the server has: naming a key of one fails the join.
+    private List<MemberConfigKey> memberConfig(JoinCleanup present) {
+        var keys = run.intent().keys();
+        var pools =
+                OwnKeys.pools(run.cluster()).stream()
+                        .map(StoragePool::name)
+                        .filter(name -> !present.pools().contains(name))
+                        .map(name -> keys.memberConfig(Owner.POOL, name));
+        var networks =
+                OwnKeys.networks(run.cluster()).stream()
+                        .map(Network::name)
+                        .filter(name -> !present.networks().contains(name))
+                        .map(name -> keys.memberConfig(Owner.NETWORK, name));
+        return Stream.concat(pools, networks).flatMap(List::stream).toList();
+    }
+
+    private boolean hasJoined() {
+        boolean grouped = run.cluster().capabilities().hasClusterGroups();
+        return Reads.attempt(run::listed)
+                .flatMap(member -> member)
+                .filter(member -> JoinPlacement.useFor(member, grouped) != JoinPlacement.Use.LATER)
+                .isPresent();
+    }
+}

@@ -1,0 +1,91 @@
+package dev.pileus.model.internal.join.server;
+
+import dev.pileus.api.Json;
+import dev.pileus.api.StoragePool.NewStoragePool;
+import dev.pileus.client.ClientException;
+import dev.pileus.client.Failure;
+import dev.pileus.client.ServerApi;
+import dev.pileus.client.Timeouts;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.text.Phrase;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import tools.jackson.databind.JsonNode;
+
+/// What a server's recovery routes find in pools, beyond the volumes that its database knows. The
+/// routes ignore `target`, so they act on the server that answers. All requests block.
+///
+/// @param missing the server's names for the definitions that the volumes need, such as `Project
+///   "team"`
+public record PoolScan(List<Volume> volumes, List<String> missing) {
+    public static final PoolScan EMPTY = new PoolScan(List.of(), List.of());
+
+    private static final Timeouts SCAN_TIMEOUTS = Timeouts.DEFAULT.patient(Duration.ofMinutes(30));
+
+    /// An instance, custom volume or bucket on a disk.
+    ///
+    /// @param type `container`, `virtual-machine`, `volume` or `bucket`
+    public record Volume(String type, String project, String pool, String name) {}
+
+    /// Returns whether a server has the routes, and lets this client use them. LXD and Incus before
+    /// 6.0.6 do so only on their socket.
+    public static boolean isOffered(ServerApi server) {
+        try {
+            var _ = of(server, List.of());
+            return true;
+        } catch (ClientException failure) {
+            if (failure.failure() instanceof Failure.Refused) {
+                return false;
+            }
+            throw failure;
+        }
+    }
+
+    /// Scans pools, and mounts an unknown one meanwhile. Of a known pool, only the name counts.
+    public static PoolScan of(ServerApi server, List<NewStoragePool> pools) {
+        var answer = post(server, "validate", pools);
+        var volumes =
+                answer.path("UnknownVolumes")
+                        .valueStream()
+                        .map(volume -> Json.mapper().treeToValue(volume, Volume.class))
+                        .sorted(Comparator.comparing(Volume::toString))
+                        .toList();
+        return new PoolScan(
+                volumes,
+                answer.path("DependencyErrors")
+                        .valueStream()
+                        .map(JsonNode::asString)
+                        .sorted()
+                        .toList());
+    }
+
+    /// Registers pools and all of their unknown volumes. Scans again, since a server that lacks a
+    /// definition imports nothing and still reports success.
+    ///
+    /// @throws FailedException if a volume is still unknown
+    public static void importAll(ServerApi server, List<NewStoragePool> pools) {
+        post(server, "import", pools);
+        var left = of(server, pools);
+        if (!left.volumes.isEmpty()) {
+            var names = left.volumes.stream().map(Volume::name).toList();
+            throw new FailedException(
+                    Phrase.of(
+                            "joining.run.notImported",
+                            Phrase.firstOf(names, 5, ", "),
+                            String.join(", ", left.missing)));
+        }
+    }
+
+    /// Names a pool that the server knows.
+    public static NewStoragePool known(String pool) {
+        return new NewStoragePool(pool, "", "", Map.of());
+    }
+
+    private static JsonNode post(ServerApi server, String route, List<NewStoragePool> pools) {
+        return server.within(SCAN_TIMEOUTS)
+                .internal()
+                .post(Map.of("pools", pools), JsonNode.class, "recover", route);
+    }
+}
