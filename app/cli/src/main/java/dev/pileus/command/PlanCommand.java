@@ -35,6 +35,8 @@ import picocli.CommandLine.TypeConversionException;
         subcommands = {
             PlanCommand.Evacuate.class,
             PlanCommand.Restore.class,
+            PlanMembershipCommand.Join.class,
+            PlanMembershipCommand.Replace.class,
             PlanCommand.Remove.class,
             PlanCommand.Move.class,
             PlanCommand.Balance.class,
