@@ -17,7 +17,7 @@ import dev.pileus.model.internal.join.data.MemberRecords;
 import dev.pileus.model.internal.join.server.HostView;
 import dev.pileus.model.internal.join.server.OwnKeys;
 import dev.pileus.model.internal.join.server.OwnKeys.Owner;
-import dev.pileus.model.internal.join.server.PoolScan;
+import dev.pileus.model.internal.join.server.RecoveryScan;
 import dev.pileus.model.internal.join.server.ServerSurvey;
 import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
@@ -95,7 +95,7 @@ public record ServerReview(
                                     server,
                                     keys,
                                     former,
-                                    pool -> PoolScan.of(opened.api(), List.of(pool)))
+                                    pool -> RecoveryScan.of(opened.api(), List.of(pool)))
                             .all();
             checks.addAll(keys.unknown());
             pools.forEach(pool -> checks.add(pool.check()));

@@ -11,7 +11,7 @@ import dev.pileus.model.internal.join.data.MemberRecords;
 import dev.pileus.model.internal.join.server.HostView.Content;
 import dev.pileus.model.internal.join.server.OwnKeys;
 import dev.pileus.model.internal.join.server.OwnKeys.Owner;
-import dev.pileus.model.internal.join.server.PoolScan;
+import dev.pileus.model.internal.join.server.RecoveryScan;
 import dev.pileus.model.internal.join.server.ServerSurvey;
 import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.store.ClusterImage;
@@ -27,13 +27,13 @@ import java.util.function.Function;
 /// data is scanned and adopted, or refused, and never formatted.
 ///
 /// @param former the records whose data is looked for on the sources; empty for a plain join
-/// @param scanner runs a [PoolScan] on the server
+/// @param scanner runs a [RecoveryScan] on the server
 public record PoolChecks(
         ClusterImage cluster,
         ServerSurvey server,
         KeyChoice keys,
         Optional<MemberRecords> former,
-        Function<NewStoragePool, PoolScan> scanner) {
+        Function<NewStoragePool, RecoveryScan> scanner) {
 
     /// Returns the set-up of each pool; blocks while it scans.
     public List<PoolSetup> all() {
@@ -98,7 +98,11 @@ public record PoolChecks(
         }
         try {
             return new PoolSetup(
-                    pool, source, Way.PRESENT, scanner.apply(PoolScan.known(pool.name())), fine);
+                    pool,
+                    source,
+                    Way.PRESENT,
+                    scanner.apply(RecoveryScan.known(pool.name())),
+                    fine);
         } catch (ClientException failure) {
             return refused(pool, "scanFailed", failure.reason());
         }
@@ -160,7 +164,7 @@ public record PoolChecks(
 
     private PoolSetup adopted(StoragePool pool, MemberRecords records) {
         var own = recoveryKeys(pool);
-        PoolScan scan;
+        RecoveryScan scan;
         try {
             scan = scanner.apply(PoolSetup.definition(pool, own));
         } catch (ClientException failure) {
@@ -233,7 +237,7 @@ public record PoolChecks(
     }
 
     private PoolSetup setup(StoragePool pool, Way way, JoinCheck check) {
-        return new PoolSetup(pool, own(pool), way, PoolScan.EMPTY, check);
+        return new PoolSetup(pool, own(pool), way, RecoveryScan.EMPTY, check);
     }
 
     private Map<String, String> own(StoragePool pool) {

@@ -6,7 +6,7 @@ import dev.pileus.model.definitions.MemberValue;
 import dev.pileus.model.internal.join.check.JoinCheck.Topic;
 import dev.pileus.model.internal.join.server.OwnKeys;
 import dev.pileus.model.internal.join.server.OwnKeys.Owner;
-import dev.pileus.model.internal.join.server.PoolScan;
+import dev.pileus.model.internal.join.server.RecoveryScan;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /// @param keys the member's own settings of the pool
 /// @param scan what the pool holds, beyond the server's own records
 public record PoolSetup(
-        StoragePool pool, Map<String, String> keys, Way way, PoolScan scan, JoinCheck check) {
+        StoragePool pool, Map<String, String> keys, Way way, RecoveryScan scan, JoinCheck check) {
     private static final Pattern DISK = Pattern.compile("(?<=^|[=,])/dev/(?!shm/)[^,]+");
     private static final Pattern UUID_TEXT =
             Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");

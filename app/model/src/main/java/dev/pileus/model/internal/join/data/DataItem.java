@@ -5,7 +5,7 @@ import dev.pileus.api.StorageVolume;
 import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.internal.backup.restore.DeviceReferences;
 import dev.pileus.model.internal.effect.Affected;
-import dev.pileus.model.internal.join.server.PoolScan;
+import dev.pileus.model.internal.join.server.RecoveryScan;
 import dev.pileus.model.store.InstanceKey;
 import java.time.Instant;
 import java.util.List;
@@ -54,7 +54,7 @@ public record DataItem(
     }
 
     /// Returns the item of a volume that a scan has found, which has no record.
-    public static DataItem of(PoolScan.Volume found) {
+    public static DataItem of(RecoveryScan.Volume found) {
         var type =
                 switch (found.type()) {
                     case "volume" -> Type.VOLUME;

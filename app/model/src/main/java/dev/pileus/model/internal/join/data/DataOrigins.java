@@ -2,7 +2,7 @@ package dev.pileus.model.internal.join.data;
 
 import dev.pileus.model.internal.backup.restore.DeviceReferences;
 import dev.pileus.model.internal.join.data.DataReturn.Origin;
-import dev.pileus.model.internal.join.server.PoolScan;
+import dev.pileus.model.internal.join.server.RecoveryScan;
 import dev.pileus.model.store.ClusterImage;
 import java.util.Comparator;
 import java.util.List;
@@ -71,7 +71,7 @@ public record DataOrigins(
                         .filter(DeviceReferences::needsVolume)
                         .map(disk ->
                                 DataItem.of(
-                                                new PoolScan.Volume(
+                                                new RecoveryScan.Volume(
                                                         "volume", home, disk.pool(), disk.volume()))
                                         .id())
                         .noneMatch(lost::contains);

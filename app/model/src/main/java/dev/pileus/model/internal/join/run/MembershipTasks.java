@@ -17,7 +17,7 @@ import dev.pileus.model.internal.join.data.DataReturn.Origin;
 import dev.pileus.model.internal.join.data.MemberRecords;
 import dev.pileus.model.internal.join.data.RecordReader;
 import dev.pileus.model.internal.join.run.JoinJournal.Stage;
-import dev.pileus.model.internal.join.server.PoolScan;
+import dev.pileus.model.internal.join.server.RecoveryScan;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.readback.ResultFinding;
@@ -138,9 +138,9 @@ public final class MembershipTasks {
                     run.intent().from(Origin.DISK).stream()
                             .map(DataItem::pool)
                             .distinct()
-                            .map(PoolScan::known)
+                            .map(RecoveryScan::known)
                             .toList();
-            run.onMember(member -> PoolScan.importAll(member, pools));
+            run.onMember(member -> RecoveryScan.importAll(member, pools));
             settings().forEach(item -> item.restore(context));
             run.reach(Stage.RECOVERED);
         }

@@ -17,7 +17,7 @@ import dev.pileus.model.internal.join.data.DataItem;
 import dev.pileus.model.internal.join.data.DataReturn.Origin;
 import dev.pileus.model.internal.join.server.OwnKeys;
 import dev.pileus.model.internal.join.server.OwnKeys.Owner;
-import dev.pileus.model.internal.join.server.PoolScan;
+import dev.pileus.model.internal.join.server.RecoveryScan;
 import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.internal.steps.ContextTask;
 import dev.pileus.model.internal.steps.StepContext;
@@ -49,7 +49,7 @@ public record PoolAdoption(JoinRun run, List<NewStoragePool> created) implements
             var pools = new TreeMap<String, NewStoragePool>();
             run.intent()
                     .from(Origin.DISK)
-                    .forEach(item -> pools.put(item.pool(), PoolScan.known(item.pool())));
+                    .forEach(item -> pools.put(item.pool(), RecoveryScan.known(item.pool())));
             run.intent().adopted().forEach(pool -> pools.put(pool.name(), pool));
             var present = server.storagePools().list().stream().map(StoragePool::name).toList();
             created.stream()
@@ -66,14 +66,14 @@ public record PoolAdoption(JoinRun run, List<NewStoragePool> created) implements
 
     private void adopt(ServerApi server, List<NewStoragePool> pools) {
         // A scan names the profiles and networks of a project only once that exists.
-        PoolScan.of(server, pools).missing().forEach(missing -> provide(server, missing));
-        PoolScan.of(server, pools).missing().forEach(missing -> provide(server, missing));
+        RecoveryScan.of(server, pools).missing().forEach(missing -> provide(server, missing));
+        RecoveryScan.of(server, pools).missing().forEach(missing -> provide(server, missing));
         for (var project : server.projects().list()) {
             definitions()
                     .profile(project.name(), "default")
                     .ifPresent(profile -> copy(server, profile));
         }
-        PoolScan.importAll(server, pools);
+        RecoveryScan.importAll(server, pools);
         for (var pool : run.intent().adopted()) {
             var wanted = pool.config().getOrDefault(OwnKeys.SOURCE, "");
             var stored =

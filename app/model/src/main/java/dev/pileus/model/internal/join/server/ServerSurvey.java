@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 /// @param endpoint where the console reaches it
 /// @param devices empty if the server does not list its disks
 /// @param interfaces the addresses of each network interface, by its name
-/// @param recovers whether the console may use its [PoolScan]
+/// @param recovers whether the console may use its [RecoveryScan]
 public record ServerSurvey(
         ClusterImage image,
         Endpoint endpoint,
@@ -62,7 +62,7 @@ public record ServerSurvey(
                 devices,
                 interfaces,
                 host,
-                PoolScan.isOffered(server));
+                RecoveryScan.isOffered(server));
     }
 
     /// Reads the whole state of a server or cluster; blocks.

@@ -19,8 +19,8 @@ import tools.jackson.databind.JsonNode;
 ///
 /// @param missing the server's names for the definitions that the volumes need, such as `Project
 ///   "team"`
-public record PoolScan(List<Volume> volumes, List<String> missing) {
-    public static final PoolScan EMPTY = new PoolScan(List.of(), List.of());
+public record RecoveryScan(List<Volume> volumes, List<String> missing) {
+    public static final RecoveryScan EMPTY = new RecoveryScan(List.of(), List.of());
 
     private static final Timeouts SCAN_TIMEOUTS = Timeouts.DEFAULT.patient(Duration.ofMinutes(30));
 
@@ -44,7 +44,7 @@ public record PoolScan(List<Volume> volumes, List<String> missing) {
     }
 
     /// Scans pools, and mounts an unknown one meanwhile. Of a known pool, only the name counts.
-    public static PoolScan of(ServerApi server, List<NewStoragePool> pools) {
+    public static RecoveryScan of(ServerApi server, List<NewStoragePool> pools) {
         var answer = post(server, "validate", pools);
         var volumes =
                 answer.path("UnknownVolumes")
@@ -52,7 +52,7 @@ public record PoolScan(List<Volume> volumes, List<String> missing) {
                         .map(volume -> Json.mapper().treeToValue(volume, Volume.class))
                         .sorted(Comparator.comparing(Volume::toString))
                         .toList();
-        return new PoolScan(
+        return new RecoveryScan(
                 volumes,
                 answer.path("DependencyErrors")
                         .valueStream()
