@@ -75,39 +75,6 @@ public final class PileusCluster extends RealCluster {
         return privateSubnet().cidr();
     }
 
-    /// Returns a command that runs in a member's namespaces, also while its daemon is down.
-    public Command inside(String member, String... words) {
-        return namespace(member).command(words);
-    }
-
-    /// Silently drops the packets between a member and all others. It still reaches the host.
-    public void cutOff(String member) {
-        namespace(member).cutOff();
-    }
-
-    /// Silently drops all packets of a member, also those to and from the host. Its Unix socket
-    /// still works.
-    public void unplug(String member) {
-        namespace(member).unplug();
-    }
-
-    /// Undoes [#cutOff] and [#unplug].
-    public void reconnect(String member) {
-        namespace(member).reconnect();
-    }
-
-    /// Simulates a power failure: unplugs a member, then kills its daemon, its containers and all
-    /// else that it runs. Its mounts and links stay. Call [#reconnect] before starting it again.
-    public void powerOff(String member) {
-        unplug(member);
-        namespace(member).killProcesses();
-        killDaemon(member);
-    }
-
-    private MemberNamespace namespace(String member) {
-        return privateSubnet().namespaceOf(member(member).name());
-    }
-
     /// Runs `incus` against the first member that is up.
     ///
     /// @return what it printed

@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberStatus;
+import dev.pileus.trust.files.DirectoryMounts;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -307,6 +308,60 @@ public abstract sealed class RealCluster implements AutoCloseable
     public PeerMember startAnew(String member) {
         dismiss(member);
         return startNewcomer(member);
+    }
+
+    /// Returns a command that runs in a member's namespaces, also while its daemon is down.
+    public Command inside(String member, String... words) {
+        return namespace(member).command(words);
+    }
+
+    /// Silently drops the packets between a member and all others. It still reaches the host.
+    public void cutOff(String member) {
+        namespace(member).cutOff();
+    }
+
+    /// Silently drops all packets of a member, also those to and from the host. Its Unix socket
+    /// still works.
+    public void unplug(String member) {
+        namespace(member).unplug();
+    }
+
+    /// Undoes [#cutOff] and [#unplug].
+    public void reconnect(String member) {
+        namespace(member).reconnect();
+    }
+
+    /// Simulates a power failure: unplugs a member, then kills its daemon, its containers and all
+    /// else that it runs. Its mounts and links stay. Call [#reconnect] before starting it again.
+    public void powerOff(String member) {
+        unplug(member);
+        namespace(member).killProcesses();
+        killDaemon(member);
+    }
+
+    /// Simulates the reinstallation of a host: cuts its power, drops its bridges and its state
+    /// directory with the mounts below it, and starts an empty daemon. The cluster still lists the
+    /// member. Other folders and disks stay.
+    public PeerMember reinstall(String member) {
+        var state = member(member).stateDir();
+        powerOff(member);
+        inside(
+                        member,
+                        "sh",
+                        "-c",
+                        "nft flush ruleset; for link in /sys/class/net/*/bridge; do link=${link%/*}; ip link delete ${link##*/}; done; true")
+                .output();
+        try {
+            new DirectoryMounts(state).release();
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot release the mounts of " + member, e);
+        }
+        reconnect(member);
+        return startAnew(member);
+    }
+
+    private MemberNamespace namespace(String member) {
+        return privateSubnet().namespaceOf(member(member).name());
     }
 
     private synchronized void start(DaemonProcess daemon) {
