@@ -1,6 +1,5 @@
 package dev.pileus.domain.recovery.internal;
 
-import dev.pileus.api.ApiException;
 import dev.pileus.database.Database;
 import dev.pileus.database.DatabaseException;
 import dev.pileus.database.Reader;
@@ -93,9 +92,9 @@ public final class RecordWriter {
         try {
             database.read(reader -> draft(reader, held)).ifPresent(this::write);
             attempts.put(held.row(), new Attempt(stamp, true));
-        } catch (ApiException e) {
+        } catch (RuntimeException e) {
             if (last == null || last.written()) {
-                LOG.warn("The record of instance {} is out of date: {}", held.row(), e.text());
+                LOG.warn("The record of instance {} is out of date: {}", held.row(), e.toString());
             }
         }
     }

@@ -1,5 +1,6 @@
 package dev.pileus.server.http.routes;
 
+import dev.pileus.api.ApiException;
 import dev.pileus.api.StoragePool.NewStoragePool;
 import dev.pileus.domain.recovery.internal.RecoveryFindings;
 import dev.pileus.domain.recovery.internal.RecoveryService;
@@ -10,6 +11,7 @@ import dev.pileus.server.http.RouteTable;
 import dev.pileus.server.http.Routes;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// `/internal/recover`, which `incus admin recover` calls. As in Incus, `?target=` is ignored.
 public final class RecoveryRoutes implements Routes {
@@ -26,13 +28,21 @@ public final class RecoveryRoutes implements Routes {
     }
 
     private ApiResponse validate(Request request) {
-        return shown(recovery.validate(request.document(PoolList.class).pools()));
+        return shown(recovery.validate(pools(request)));
     }
 
     /// Answers as [#validate] does, with status 200, if a dependency is missing.
     private ApiResponse recover(Request request) {
-        var findings = recovery.recover(request.document(PoolList.class).pools());
+        var findings = recovery.recover(pools(request));
         return findings.missing().isEmpty() ? ApiResponse.done() : shown(findings);
+    }
+
+    private static List<NewStoragePool> pools(Request request) {
+        var pools = request.document(PoolList.class).pools();
+        if (pools == null || pools.contains(null)) {
+            throw new ApiException(400, "Invalid list of storage pools");
+        }
+        return pools;
     }
 
     private static ApiResponse shown(RecoveryFindings findings) {
@@ -61,9 +71,5 @@ public final class RecoveryRoutes implements Routes {
     }
 
     /// The request body of both routes.
-    record PoolList(List<NewStoragePool> pools) {
-        PoolList {
-            pools = pools == null ? List.of() : List.copyOf(pools);
-        }
-    }
+    record PoolList(@Nullable List<NewStoragePool> pools) {}
 }
