@@ -106,7 +106,7 @@ public final class PlanApplication {
         } catch (PlanFileException other) {
             return List.of(new Remark(Tone.DANGER, other.words()));
         }
-        if (plan instanceof Resuming resuming && resuming.resumes()) {
+        if (resumes(plan)) {
             return List.of();
         }
         if (earlier.isPresent()) {
@@ -129,6 +129,10 @@ public final class PlanApplication {
                                 Phrase.of(
                                         "planfile.differs", new Phrase.FullMoment(file.savedAt())),
                                 new Phrase.Joined("\n", lines)));
+    }
+
+    private static boolean resumes(PlannedChange plan) {
+        return plan instanceof Resuming resuming && resuming.resumes();
     }
 
     private static Stream<Phrase> lines(String key, List<Consequence> differences) {
@@ -157,7 +161,7 @@ public final class PlanApplication {
     /// request; if that fails, the plan does not run.
     Outcome run(PlannedChange plan, PlanRunner.Permit permit, Progress progress) {
         try {
-            if (!applied.begin(file, again || begun)) {
+            if (!applied.begin(file, again || begun || resumes(plan))) {
                 return Outcome.failed(
                         List.of(remark(applied.of(file).orElse(AppliedPlans.RunRecord.UNKNOWN))));
             }

@@ -130,7 +130,7 @@ public record MembershipPlan(
         if (resumes) {
             verdicts.add(Remark.neutral("joining.note.resumes"));
         }
-        if (!data().isEmpty() && replaces()) {
+        if (replaces() && !data().isEmpty() && data().stream().noneMatch(DataReturn::losesData)) {
             verdicts.add(DataReturn.summary(data()));
         }
         passed().ifPresent(verdicts::add);

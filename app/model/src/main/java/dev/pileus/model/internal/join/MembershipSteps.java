@@ -105,15 +105,7 @@ record MembershipSteps(JoinRun run) {
         if (reached != Stage.RECOVERED && !intent.from(Origin.DISK).isEmpty()) {
             steps.add(step(name(), "recover", "", new MembershipTasks.Recover(run)));
         }
-        intent.records()
-                .forwards()
-                .forEach(forward ->
-                        steps.add(
-                                step(
-                                        forward.listenAddress(),
-                                        "forward",
-                                        forward.network(),
-                                        new MembershipTasks.AddForward(name(), forward))));
+
         intent.from(Origin.SHARED)
                 .forEach(item ->
                         steps.add(
@@ -134,6 +126,14 @@ record MembershipSteps(JoinRun run) {
                                         "start",
                                         "",
                                         new InstanceReturn.Start(item.key()))));
+        for (var forward : intent.records().forwards()) {
+            steps.add(
+                    step(
+                            forward.listenAddress(),
+                            "forward",
+                            forward.network(),
+                            new MembershipTasks.AddForward(name(), forward)));
+        }
         return steps;
     }
 

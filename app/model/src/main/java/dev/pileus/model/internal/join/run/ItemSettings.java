@@ -1,10 +1,13 @@
 package dev.pileus.model.internal.join.run;
 
 import dev.pileus.api.ConfigUpdate;
+import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSnapshot;
+import dev.pileus.api.InstanceUpdate;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.api.VolumeSnapshot;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.calls.Reads;
 import dev.pileus.model.internal.join.data.DataItem;
 import dev.pileus.model.internal.readback.Postcondition;
@@ -18,6 +21,7 @@ import dev.pileus.model.text.Phrase;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -72,29 +76,44 @@ record ItemSettings(DataItem item, String member) {
         };
     }
 
-    /// Keeps the recovered `volatile` keys, which describe the files as they are on this host, and
-    /// adds the saved MAC addresses.
     private void restoreInstance(StepContext context) {
-        var saved = item.instance();
-        if (saved == null) {
+        if (item.type() != DataItem.Type.INSTANCE) {
             return;
         }
         var calls = context.server().instances();
         var recovered = calls.get(item.project(), item.name()).value();
-        var config = new HashMap<>(recovered.config());
-        config.keySet().removeIf(key -> !isVolatile(key));
-        for (var entry : saved.config().entrySet()) {
-            if (!isVolatile(entry.getKey())
-                    || entry.getKey().matches("volatile\\.[^.]+\\.hwaddr")) {
-                config.put(entry.getKey(), entry.getValue());
-            }
+        var update = updateOf(recovered);
+        if (update.equals(recovered.writable())) {
+            return;
         }
-        var update = saved.writable().withConfig(config);
-        if (!update.equals(recovered.writable())) {
+        try {
             context.finish(
                     calls.update(item.project(), item.name(), update, ""),
                     JoinRun.OPERATION_TIMEOUT);
+        } catch (FailedException refused) {
+            // A device of the old host may be missing. The read-back shows what differs.
+            context.readBack()
+                    .note(Phrase.of("joining.result.notUpdated", item.title(), refused.words()));
         }
+    }
+
+    /// Keeps the recovered `volatile` keys, which describe the files as they are on this host,
+    /// except for the MAC addresses and the power state.
+    InstanceUpdate updateOf(Instance recovered) {
+        var saved = Objects.requireNonNullElse(item.instance(), recovered);
+        var config = new HashMap<>(recovered.config());
+        config.keySet().removeIf(key -> !isVolatile(key));
+        for (var entry : saved.config().entrySet()) {
+            if (!isVolatile(entry.getKey()) || entry.getKey().matches("volatile\\..+\\.hwaddr")) {
+                config.put(entry.getKey(), entry.getValue());
+            }
+        }
+        // A stop does not rewrite the record on the disk, so the next boot would start the
+        // instance.
+        if (!recovered.isUp()) {
+            config.replace(Instance.LAST_POWER, "STOPPED");
+        }
+        return saved.writable().withConfig(config);
     }
 
     /// Includes `volatile.idmap.last`, without which a server would shift the files' owners twice.

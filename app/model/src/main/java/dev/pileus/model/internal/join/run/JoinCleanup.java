@@ -119,11 +119,17 @@ record JoinCleanup(
                 kept.add(Phrase.of("joining.cleanup.kept", pool.name()));
             }
         }
+        unsetAdded(server);
+        // Incus shows the settings that it has copied from the cluster only after a first change.
+        unsetAdded(server);
+        return kept;
+    }
+
+    private void unsetAdded(ServerApi server) {
         var added = new HashMap<>(server.server().get().config());
         added.keySet().removeAll(settings);
         added.replaceAll((_, _) -> "");
         server.server().set(added);
-        return kept;
     }
 
     /// Returns whether deleting a pool that the join has created can delete nothing else. Servers
