@@ -32,7 +32,8 @@ final class TerminalRun implements PlannedChange.Progress {
     private final Invocation invocation;
     private final PlannedChange plan;
     private final ProgressLine progressLine;
-    private final Map<Object, String> subjects = new HashMap<>();
+    private final Map<Object, PlanSheet.Row> rows = new HashMap<>();
+    private final Map<String, Integer> rowsPerSubject = new HashMap<>();
     private final Map<Object, PlanSheet.State> printed = new HashMap<>();
     private final ObservedStates observed = new ObservedStates();
 
@@ -47,9 +48,10 @@ final class TerminalRun implements PlannedChange.Progress {
         this.invocation = invocation;
         this.plan = plan;
         this.progressLine = new ProgressLine(invocation);
-        plan.sheet(invocation.messages())
-                .rows()
-                .forEach(row -> subjects.put(row.key(), row.subject()));
+        for (var row : plan.sheet(invocation.messages()).rows()) {
+            rows.put(row.key(), row);
+            rowsPerSubject.merge(row.subject(), 1, Integer::sum);
+        }
     }
 
     /// Returns the exit status that tells a failure, a difference and an unread result apart.
@@ -144,10 +146,15 @@ final class TerminalRun implements PlannedChange.Progress {
     }
 
     private void print(Object row, PlanSheet.State state) {
-        var subject = subjects.get(row);
-        if (subject != null && finished.getCount() > 0 && !state.equals(printed.put(row, state))) {
+        var shown = rows.get(row);
+        if (shown != null && finished.getCount() > 0 && !state.equals(printed.put(row, state))) {
             progressLine.clear();
-            invocation.println(subject + ": " + invocation.messages().text(state.text()));
+            var action =
+                    rowsPerSubject.getOrDefault(shown.subject(), 1) > 1
+                            ? " (" + shown.action() + ")"
+                            : "";
+            invocation.println(
+                    shown.subject() + ": " + invocation.messages().text(state.text()) + action);
         }
     }
 
