@@ -23,6 +23,11 @@ public record InternalCapabilities(Server server) {
         return server.product() != Product.PILEUS;
     }
 
+    /// Returns whether its database has the tables of pools that Incus and LXD share.
+    public boolean hasUpstreamPoolTables() {
+        return server.product() == Product.INCUS || server.product() == Product.LXD;
+    }
+
     /// Returns whether a failed join can leave a member that is not listed.
     public boolean hidesPendingMembers() {
         return server.product() == Product.INCUS;

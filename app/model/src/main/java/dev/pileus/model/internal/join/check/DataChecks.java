@@ -88,16 +88,7 @@ public record DataChecks(
         if (held.isEmpty() && records.hasDataIn(name) && !source.isEmpty()) {
             return Optional.of(setup.check().topic().warning("sourceEmpty", name, source));
         }
-        return named(held, this::usesOvn)
-                .filter(_ -> setup.way() == PoolSetup.Way.ADOPTED)
-                .map(names -> DATA.obstacle("needsOvn", names, name));
-    }
-
-    private boolean usesOvn(DataItem item) {
-        var home = cluster.definitions().home(item.project(), "features.networks");
-        return item.devices()
-                .flatMap(device -> cluster.definitions().network(home, device.network()).stream())
-                .anyMatch(network -> network.type().equals("ovn"));
+        return Optional.empty();
     }
 
     private static Optional<Phrase> named(List<DataItem> items, Predicate<DataItem> test) {

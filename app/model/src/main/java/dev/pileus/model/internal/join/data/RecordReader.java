@@ -181,10 +181,24 @@ public final class RecordReader {
                                 snapshots.getOrDefault(
                                         List.of(volume.project(), pool, volume.name()), List.of()),
                                 null,
-                                isBucket ? null : volume));
+                                isBucket ? null : withoutUsers(volume)));
             }
         }
         return items;
+    }
+
+    /// Servers list the users in any order, so two readings would differ.
+    private static StorageVolume withoutUsers(StorageVolume volume) {
+        return new StorageVolume(
+                volume.config(),
+                volume.description(),
+                volume.name(),
+                volume.type(),
+                List.of(),
+                volume.location(),
+                volume.contentType(),
+                volume.project(),
+                volume.createdAt());
     }
 
     private List<MemberRecords.Forward> forwards() {

@@ -19,6 +19,7 @@ import dev.pileus.model.internal.join.server.OwnKeys;
 import dev.pileus.model.internal.join.server.OwnKeys.Owner;
 import dev.pileus.model.internal.join.server.RecoveryScan;
 import dev.pileus.model.internal.readback.ResultFinding;
+import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.internal.steps.ContextTask;
 import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.store.ClusterDefinitions;
@@ -59,15 +60,28 @@ public record PoolAdoption(JoinRun run, List<NewStoragePool> created) implements
                 adopt(server, List.copyOf(pools.values()));
             }
             server.storagePools().list().forEach(pool -> align(server, pool));
-            run.intent().from(Origin.DISK).forEach(item -> verify(server, item));
         }
         context.readBack().found(ResultFinding.holds(Phrase.of("joining.result.prepared")));
     }
 
     private void adopt(ServerApi server, List<NewStoragePool> pools) {
         // A scan names the profiles and networks of a project only once that exists.
-        RecoveryScan.of(server, pools).missing().forEach(missing -> provide(server, missing));
-        RecoveryScan.of(server, pools).missing().forEach(missing -> provide(server, missing));
+        boolean usesOvn = false;
+        for (int scan = 0; scan < 2; scan++) {
+            for (var missing : RecoveryScan.of(server, pools).missing()) {
+                usesOvn |= !provide(server, missing);
+            }
+        }
+        if ((usesOvn || attachesLaterVolumes())
+                && new InternalCapabilities(run.cluster().server()).hasUpstreamPoolTables()) {
+            run.intent().adopted().forEach(new PoolRegistration(server)::register);
+        } else {
+            importVolumes(server, pools);
+            run.intent().from(Origin.DISK).forEach(item -> verify(server, item));
+        }
+    }
+
+    private void importVolumes(ServerApi server, List<NewStoragePool> pools) {
         for (var project : server.projects().list()) {
             definitions()
                     .profile(project.name(), "default")
@@ -90,7 +104,9 @@ public record PoolAdoption(JoinRun run, List<NewStoragePool> created) implements
     }
 
     /// Creates a definition that the volumes need. The join replaces it by the cluster's.
-    private void provide(ServerApi server, String missing) {
+    ///
+    /// @return false for an OVN network, which a standalone server cannot have
+    private boolean provide(ServerApi server, String missing) {
         Supplier<FailedException> unavailable =
                 () -> new FailedException(Phrase.of("joining.run.dependency", missing));
         var named = DEPENDENCY.matcher(missing);
@@ -98,6 +114,9 @@ public record PoolAdoption(JoinRun run, List<NewStoragePool> created) implements
             throw unavailable.get();
         }
         var name = named.group(2);
+        if (named.group(1).equals("Network") && isOvn(named.group(3), name)) {
+            return false;
+        }
         switch (named.group(1)) {
             case "Project" -> copy(server, definitions().project(name).orElseThrow(unavailable));
             case "Profile" ->
@@ -116,6 +135,27 @@ public record PoolAdoption(JoinRun run, List<NewStoragePool> created) implements
                                     .findFirst()
                                     .orElseThrow(unavailable));
         }
+        return true;
+    }
+
+    private boolean isOvn(String project, String name) {
+        return definitions()
+                .network(definitions().home(project, "features.networks"), name)
+                .filter(network -> network.type().equals("ovn"))
+                .isPresent();
+    }
+
+    /// Returns whether an instance on the disks attaches a volume that it gets only after the join,
+    /// from shared storage or a backup.
+    private boolean attachesLaterVolumes() {
+        var pools = new HashSet<String>();
+        definitions().pools().stream()
+                .filter(run.cluster().capabilities()::isShared)
+                .forEach(pool -> pools.add(pool.name()));
+        run.intent().from(Origin.BACKUP).forEach(item -> pools.add(item.pool()));
+        return run.intent().from(Origin.DISK).stream()
+                .flatMap(DataItem::devices)
+                .anyMatch(device -> device.needsVolume() && pools.contains(device.pool()));
     }
 
     private static void copy(ServerApi server, Project project) {
