@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /// Relays a daemon's unix socket, and holds chosen requests before the daemon has all of them.
@@ -24,6 +25,8 @@ final class GateProxy implements AutoCloseable {
             ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     private final List<Gate> gates = new CopyOnWriteArrayList<>();
     private final AtomicInteger connections = new AtomicInteger();
+
+    private volatile UnaryOperator<String> answers = UnaryOperator.identity();
 
     /// Holds one request until the test passes or drops it.
     static final class Gate {
@@ -66,6 +69,11 @@ final class GateProxy implements AutoCloseable {
         return gate;
     }
 
+    /// Changes the daemon's answers, piece by piece.
+    void rewriteAnswers(UnaryOperator<String> change) {
+        answers = change;
+    }
+
     /// Returns whether the daemon has finished with every request that has been relayed.
     boolean isIdle() {
         return connections.get() == 0;
@@ -91,7 +99,8 @@ final class GateProxy implements AutoCloseable {
             var bytes = ByteBuffer.allocate(1 << 16);
             while (server.read(bytes.clear()) >= 0) {
                 request.reset();
-                client.write(bytes.flip());
+                var piece = StandardCharsets.ISO_8859_1.decode(bytes.flip()).toString();
+                client.write(StandardCharsets.ISO_8859_1.encode(answers.apply(piece)));
             }
         } catch (IOException ended) {
             // One side has gone.

@@ -10,14 +10,14 @@ final class RequestHarms {
             """
             LOSS copy-rebuild definition-delete-image definition-delete-storage-pool
             LOSS instance-delete instance-delete-snapshot instance-revert member-remove prune
-            LOSS volume-batch volume-delete volume-delete-snapshot volume-revert
+            LOSS replace volume-batch volume-delete volume-delete-snapshot volume-revert
             CHANGE put-back
             OUTAGE access-revoke-client cluster-replace-certificate config-of-instance
             OUTAGE instance-change-power-freeze instance-change-power-stop member-evacuate-stop
             OUTAGE certificate config-of-profile
             CHANGE balance copy-to-pool
             INTERRUPTION copy-to-project instance-change-power-restart
-            INTERRUPTION instance-move member-evacuate member-restore transfer
+            INTERRUPTION instance-move join member-evacuate member-restore transfer
             NONE access-issue-token access-restrict-client access-revoke-trust-token apart
             NONE archive-export archive-import-instance archive-import-volume backup backup-proof
             NONE cluster-form cluster-revoke-token config-of-image config-of-member

@@ -3,12 +3,18 @@ package dev.pileus.model.planfile;
 import dev.pileus.api.yaml.YamlReader;
 import dev.pileus.model.certificates.CertificateChange;
 import dev.pileus.model.certificates.CertificateReplacement;
+import dev.pileus.model.connections.ConnectionBook;
+import dev.pileus.model.connections.Opening;
 import dev.pileus.model.internal.apart.edit.ApartRequest;
+import dev.pileus.model.internal.backup.restore.BackupLocation;
 import dev.pileus.model.internal.balance.moves.BalanceRequest;
 import dev.pileus.model.internal.certificates.ClusterCertificateRequest;
 import dev.pileus.model.internal.forms.TagRequest;
+import dev.pileus.model.internal.join.JoinScene;
+import dev.pileus.model.internal.join.MembershipRequest;
 import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.planning.PlanRequest;
+import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.internal.wiring.Contexts;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.request.ClusterRequest;
@@ -24,6 +30,7 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// At least one request of every kind, each with a plan that can run.
@@ -65,6 +72,7 @@ final class RequestSamples {
         var all = new ArrayList<>(released(folder));
         all.add(certificate());
         all.add(certificateFiles(folder));
+        all.addAll(joins(folder));
         all.add(balance());
         all.add(apart());
         all.add(tags());
@@ -125,6 +133,34 @@ final class RequestSamples {
                 PlanFacts.of(image, ""),
                 Set.of("m2", "m3"),
                 true);
+    }
+
+    private static List<Sample> joins(Path folder) throws IOException {
+        var image = DataSamples.source();
+        var others =
+                ReleasedPlans.context("unix://" + folder.resolve("none"))
+                        .imageSources()
+                        .orElseThrow();
+        var opened =
+                (Opening.Opened) others.connector().openUnanswered(others.clusters().getFirst());
+        var sources =
+                new Sources(
+                        opened.cluster(),
+                        "",
+                        ConnectionBook.in(folder.resolve("console")),
+                        others.connector(),
+                        SamplePlans.CLOCK);
+        var join = new MembershipRequest.Join(JoinScene.target(), "rack-c", List.of("gpu"));
+        var replace =
+                new MembershipRequest.Replace(
+                        JoinScene.target(), Optional.of(BackupLocation.of(folder)));
+        var facts =
+                PlanFacts.of(image, "")
+                        .with(join, JoinScene.plan(join, sources, image))
+                        .with(replace, JoinScene.plan(replace, sources, image));
+        return List.of(
+                new Sample("join", join, facts, Set.of(), true),
+                new Sample("replace", replace, facts, Set.of("m1", "m2", "m3"), true));
     }
 
     private static Sample certificateFiles(Path folder) throws IOException {

@@ -1,0 +1,145 @@
+package dev.pileus.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.testkit.ClusterOptions;
+import dev.pileus.testkit.Command;
+import dev.pileus.testkit.Incus6Cluster;
+import dev.pileus.testkit.IncusCluster;
+import dev.pileus.testkit.LxdCluster;
+import dev.pileus.testkit.PileusCluster;
+import dev.pileus.testkit.RealCluster;
+import dev.pileus.testkit.RealIncus;
+import dev.pileus.testkit.RealIncus6;
+import dev.pileus.testkit.RealLxd;
+import dev.pileus.testkit.RealPileus;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Joins a standalone server that keeps its running instances, their snapshots and its volumes.
+class JoinWithInstancesIT {
+    private static final ClusterOptions OPTIONS = ClusterOptions.size(1).inNamespaces();
+
+    @TempDir Path home;
+
+    @Test
+    @RealIncus
+    void onIncus() throws IOException {
+        try (var cluster = IncusCluster.start(OPTIONS)) {
+            joins(cluster);
+        }
+    }
+
+    @Test
+    @RealIncus6
+    void onIncus6() throws IOException {
+        try (var cluster = Incus6Cluster.start(OPTIONS)) {
+            joins(cluster);
+        }
+    }
+
+    @Test
+    @RealLxd
+    void onLxd() throws IOException {
+        try (var cluster = LxdCluster.start(OPTIONS)) {
+            joins(cluster);
+        }
+    }
+
+    @Test
+    @RealPileus
+    void onOurEngine() throws IOException {
+        try (var cluster = PileusCluster.start(OPTIONS)) {
+            joins(cluster);
+        }
+    }
+
+    private void joins(RealCluster cluster) throws IOException {
+        var site = new JoinSite(cluster, home);
+        site.createNetwork("lan", "", "ipv4.address=10.77.0.1/24 ipv6.address=none");
+        site.client("init busybox web");
+        site.client("image export busybox " + site.folder("image"));
+        cluster.startNewcomer("lone");
+        populate(site);
+        var request = "join lone --server unix:" + home.resolve("server");
+        try (var server = new GateProxy(home.resolve("server"), cluster.socket("lone"))) {
+            assertThat(site.plan(4, request))
+                    .contains(
+                            "has an instance web too",
+                            "holds data in the pool extra",
+                            "Profile default differs between the server and the cluster in user.own",
+                            "Network lan differs between the server and the cluster in ipv4.address");
+            assertThat(site.trust()).containsExactly("m1");
+            site.client("rename web other");
+            onServer(
+                    site,
+                    "storage volume delete extra stray",
+                    "storage delete extra",
+                    "profile unset default user.own",
+                    "network set lan ipv4.address=10.77.0.1/24");
+
+            assertThat(site.plan(0, request))
+                    .contains("2 instances are interrupted", "Take a backup");
+            assertThat(
+                            site.applyWithBeforeJoin(
+                                    1,
+                                    server,
+                                    () ->
+                                            site.createNetwork(
+                                                    "late",
+                                                    "--type macvlan parent=eth0",
+                                                    "--type macvlan")))
+                    .contains("lone did not join");
+            assertThat(site.clientAt("lone", "exec web -- busybox cat /data/note"))
+                    .isEqualTo("kept");
+            assertThat(site.trust()).containsExactly("m1");
+
+            site.plan(0, request + " --set network:late:parent=eth0");
+            site.apply(0);
+        }
+        assertThat(site.client("list --all-projects -f csv -c nsSL").lines())
+                .containsExactlyInAnyOrder(
+                        "other,STOPPED,0,m1",
+                        "web,RUNNING,1,lone",
+                        "idle,STOPPED,0,lone",
+                        "api,RUNNING,0,lone");
+        assertThat(site.client("exec web -- busybox cat /data/note")).isEqualTo("kept");
+        assertThat(site.client("storage volume get default data user.kept --target lone"))
+                .isEqualTo("yes");
+        assertThat(site.client("config show web --expanded")).contains("network: lan");
+    }
+
+    private static void populate(JoinSite site) {
+        var image = Command.of("find", site.folder("image"), "-type", "f").output();
+        onServer(
+                site,
+                "storage create default dir",
+                "storage create extra dir",
+                "storage volume create extra stray",
+                "storage volume create default data user.kept=yes",
+                "network create lan ipv4.address=10.78.0.1/24 ipv6.address=none",
+                "image import " + image + " --alias busybox",
+                "profile set default security.privileged=true user.own=yes",
+                "profile device add default root disk path=/ pool=default",
+                "profile create wired",
+                "profile device add wired eth0 nic network=lan",
+                "profile create retired",
+                "project create team -c features.images=false",
+                "profile set default security.privileged=true --project team",
+                "launch busybox api --project team -s default",
+                "init busybox idle",
+                "launch busybox web -p default -p wired -p retired",
+                "query --wait -X POST -d {\"name\":\"old\"} /1.0/instances/web/snapshots",
+                "profile remove web retired",
+                "storage volume attach default data web data /data");
+        site.cluster().clientAt("lone", "exec", "web", "--", "sh", "-c", "echo kept > /data/note");
+    }
+
+    private static void onServer(JoinSite site, String... lines) {
+        for (var line : lines) {
+            site.clientAt("lone", line);
+        }
+    }
+}

@@ -1,0 +1,207 @@
+package dev.pileus.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.pileus.testkit.IncusCluster;
+import dev.pileus.testkit.LxdCluster;
+import dev.pileus.testkit.PileusCluster;
+import dev.pileus.testkit.RealBtrfs;
+import dev.pileus.testkit.RealCluster;
+import dev.pileus.testkit.RealIncus;
+import dev.pileus.testkit.RealLxd;
+import dev.pileus.testkit.RealPileus;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Replaces a member whose host has lost its state directory and kept its disks.
+@RealBtrfs
+class ReplaceMemberIT {
+    @TempDir Path home;
+
+    @Test
+    @RealIncus
+    void onIncus() throws Exception {
+        try (var cluster = IncusCluster.start(ReplaceDrill.options())) {
+            replacesInEveryWay(cluster);
+        }
+    }
+
+    @Test
+    @RealPileus
+    void onOurEngine() throws Exception {
+        try (var cluster = PileusCluster.start(ReplaceDrill.options())) {
+            replacesInEveryWay(cluster);
+        }
+    }
+
+    @Test
+    @RealLxd
+    void onLxd() throws Exception {
+        try (var cluster = LxdCluster.start(ReplaceDrill.options())) {
+            replacesInEveryWay(cluster);
+        }
+    }
+
+    private void replacesInEveryWay(RealCluster cluster) throws Exception {
+        var site = new JoinSite(cluster, home);
+        var drill = new ReplaceDrill(site);
+        fromDisksAndBackup(site, drill);
+        try (var toCluster = new GateProxy(home.resolve("cluster"), cluster.socket("m1"));
+                var toServer = new GateProxy(home.resolve("server"), cluster.socket("m3"))) {
+            var request =
+                    "replace m3 --server unix:%1$s/server --connect unix:%1$s/cluster"
+                            .formatted(home);
+            drill.loseHost();
+            site.plan(0, request);
+            withKills(site, toCluster, toServer);
+            drill.assertWhole();
+
+            drill.loseHost();
+            site.plan(0, request);
+            afterLateFailure(site, toServer, request);
+            drill.assertWhole();
+        }
+        overTheNetwork(site, drill);
+        drill.assertSnapshotsRestore();
+    }
+
+    private void fromDisksAndBackup(JoinSite site, ReplaceDrill drill) {
+        var cluster = site.cluster();
+        var request =
+                "replace m3 --server " + site.socket("m3") + " --from " + home.resolve("backups");
+        cluster.launch("mail", "m3");
+        site.client("storage volume create default spool --target m3");
+        site.client("storage volume attach default spool mail spool /spool");
+        cluster.client("exec", "mail", "--", "sh", "-c", "echo saved > /spool/letter");
+        site.pileus(
+                0,
+                "backup run --connect " + site.socket("m1") + " --to " + home.resolve("backups"));
+        cluster.launch("scratch", "m3");
+        cluster.launch("reader", "m3", "-s", "files");
+        site.client("storage volume attach default spool reader spool /spool");
+        assertThat(site.plan(4, request)).contains("m3 answers");
+        drill.loseHost();
+
+        assertThat(site.plan(4, request + " --set pool:fast:source.wipe=true"))
+                .contains("never wiped");
+        assertThat(site.plan(4, request + " --set pool:fast:source.recover=true"))
+                .contains("is no key");
+        assertThat(site.plan(0, request))
+                .contains(
+                        "Data of 2 instances and 1 volume is lost",
+                        "scratch comes back from nowhere",
+                        "mail comes back from the backup",
+                        "onbtrfs comes back from the old disk, pool fast");
+        site.apply(0);
+
+        drill.assertWhole();
+        assertThat(site.client("exec mail -- busybox cat /spool/letter")).isEqualTo("saved");
+        assertThat(site.client("list -f csv -c n")).doesNotContain("scratch");
+        assertThat(site.client("exec reader -- busybox cat /spool/letter")).isEqualTo("saved");
+        site.client("delete -f mail reader");
+        site.client("storage volume delete default spool --target m3");
+    }
+
+    /// Kills the console at the request of each step, which is lost or else still reaches its
+    /// server.
+    private void withKills(JoinSite site, GateProxy cluster, GateProxy server) throws Exception {
+        killAt(site, server, "^POST /1.0/projects", false);
+        killAt(site, server, "^POST /internal/recover/import", false);
+        killAt(site, server, "^PUT \\S+/volumes/custom/|^GET /1.0/instances/idle", false);
+        killAt(site, cluster, "^DELETE /1.0/cluster/members/m3", false);
+        killAt(site, cluster, "^POST /1.0/cluster/members", false);
+        killAt(site, server, "^PUT /1.0/cluster ", false);
+        killAt(site, server, "^GET /1.0/operations/\\S+/wait", false);
+        killAt(site, cluster, "^PUT /1.0/cluster/members/m3", true);
+        killAt(site, server, "^POST /internal/recover/import", true);
+        killAt(site, cluster, "^GET \\S+/volumes/custom/ondir-data", false);
+
+        killAt(site, cluster, "^PUT /1.0/instances/ondir/state", false);
+        killAt(site, cluster, "^POST /1.0/networks/lan/forwards", true);
+        assertThat(site.apply(0)).contains("continues a run");
+        site.apply(3);
+    }
+
+    private void killAt(JoinSite site, GateProxy proxy, String request, boolean arrives)
+            throws Exception {
+        var gate = proxy.hold(request);
+        var log = home.resolve("log");
+        var process =
+                SeparateCommand.start(
+                        home,
+                        log,
+                        List.of("apply", "--yes", "--acknowledge", site.planFile().toString()));
+        try {
+            await(request)
+                    .atMost(JoinSite.PATIENCE)
+                    .until(() -> gate.isReached() || !process.isAlive());
+        } finally {
+            process.destroyForcibly().waitFor();
+        }
+        assertThat(gate.isReached()).as("%s in %s", request, Files.readString(log)).isTrue();
+        if (arrives) {
+            gate.pass();
+        } else {
+            gate.drop();
+        }
+    }
+
+    /// Lets the join fail after the token is spent and the pools are compared, which is when LXD
+    /// deletes the pools that it has made.
+    private static void afterLateFailure(JoinSite site, GateProxy server, String request) {
+        boolean engine = site.cluster() instanceof PileusCluster;
+        Runnable fault =
+                engine
+                        ? () ->
+                                site.createNetwork(
+                                        "late", "--type macvlan parent=eth0", "--type macvlan")
+                        : () -> site.clientAt("m3", "storage set files user.planted=yes");
+        assertThat(site.applyWithBeforeJoin(1, server, fault))
+                .contains("m3 did not join", "The token is revoked", "is not finished");
+        assertThat(site.trust()).containsExactly("m1", "m2");
+        assertThat(site.clientAt("m3", "list -f csv -c ns").lines())
+                .containsExactly("idle,STOPPED", "onbtrfs,STOPPED", "ondir,STOPPED");
+        assertThat(site.plan(4, request.replace("replace", "join")))
+                .contains("A replacement of m3 is not finished");
+        site.plan(0, request + (engine ? " --set network:late:parent=eth0" : ""));
+        site.apply(0);
+    }
+
+    /// The new host listens at the dead member's address, and the console has no shell.
+    private static void overTheNetwork(JoinSite site, ReplaceDrill drill) {
+        var cluster = site.cluster();
+        var address = cluster.clusterMember("m3").url();
+        var connect = " --connect " + cluster.member("m1").address();
+        site.pileus(
+                0,
+                "maintain versions" + connect + " --token " + cluster.issueTrustToken("console"));
+        drill.loseHost();
+        site.clientAt("m3", "config set core.https_address=" + address.replace("https://", ""));
+        var token =
+                site.clientAt(
+                                "m3",
+                                "config trust add "
+                                        + (cluster instanceof LxdCluster
+                                                ? "--name=console"
+                                                : "console"))
+                        .lines()
+                        .toList()
+                        .getLast();
+        var request = "replace m3 --server " + address + " --server-token " + token + connect;
+        if (cluster instanceof LxdCluster) {
+            assertThat(site.plan(4, request)).contains("does not tell the old source", "ssh://");
+            assertThat(site.clientAt("m3", "storage list -f csv")).isEmpty();
+            site.plan(0, "replace m3 --server " + site.socket("m3"));
+        } else {
+            assertThat(site.plan(0, request))
+                    .contains("6 of 6 come back", "Not checked: whether the server reaches");
+        }
+        assertThat(site.planFile()).content().doesNotContain(token);
+        site.apply(0);
+        drill.assertWhole();
+    }
+}
