@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.Json;
 import dev.pileus.testkit.Command;
+import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealCluster;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -110,6 +111,31 @@ record JoinSite(RealCluster cluster, Path home) {
         }
         gate.pass();
         return applied.join();
+    }
+
+    /// Applies the plan with a fault that the server meets only after it has spent the token, and
+    /// mends that fault again.
+    String applyWithLateFailure(GateProxy server, String member, String pool) {
+        if (cluster instanceof PileusCluster) {
+            var told =
+                    applyWithBeforeJoin(
+                            1,
+                            server,
+                            () ->
+                                    createNetwork(
+                                            "late",
+                                            "--type macvlan parent=eth0",
+                                            "--type macvlan"));
+            client("network delete late");
+            return told;
+        }
+        var told =
+                applyWithBeforeJoin(
+                        1,
+                        server,
+                        () -> clientAt(member, "storage set " + pool + " user.planted=yes"));
+        clientAt(member, "storage unset " + pool + " user.planted");
+        return told;
     }
 
     /// Returns the open join tokens and the names in the trust store.

@@ -14,6 +14,7 @@ import dev.pileus.testkit.RealIncus6;
 import dev.pileus.testkit.RealLxd;
 import dev.pileus.testkit.RealPileus;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,6 +64,10 @@ class JoinWithInstancesIT {
         site.client("image export busybox " + site.folder("image"));
         cluster.startNewcomer("lone");
         populate(site);
+        if (cluster instanceof IncusCluster) {
+            var iso = Files.write(home.resolve("disc.iso"), new byte[1 << 20]);
+            onServer(site, "storage volume import default " + iso + " disc --type iso");
+        }
         var request = "join lone --server unix:" + home.resolve("server");
         try (var server = new GateProxy(home.resolve("server"), cluster.socket("lone"))) {
             assertThat(site.plan(4, request))
@@ -82,21 +87,15 @@ class JoinWithInstancesIT {
 
             assertThat(site.plan(0, request))
                     .contains("2 instances are interrupted", "Take a backup");
-            assertThat(
-                            site.applyWithBeforeJoin(
-                                    1,
-                                    server,
-                                    () ->
-                                            site.createNetwork(
-                                                    "late",
-                                                    "--type macvlan parent=eth0",
-                                                    "--type macvlan")))
+            assertThat(site.applyWithLateFailure(server, "lone", "default"))
                     .contains("lone did not join");
             assertThat(site.clientAt("lone", "exec web -- busybox cat /data/note"))
                     .isEqualTo("kept");
             assertThat(site.trust()).containsExactly("m1");
 
-            site.plan(0, request + " --set network:late:parent=eth0");
+            site.client("profile unset default security.privileged --project team");
+            site.client("project delete team");
+            site.plan(0, request);
             site.apply(0);
         }
         assertThat(site.client("list --all-projects -f csv -c nsSL").lines())

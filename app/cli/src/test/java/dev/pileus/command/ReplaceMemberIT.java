@@ -81,6 +81,9 @@ class ReplaceMemberIT {
                 0,
                 "backup run --connect " + site.socket("m1") + " --to " + home.resolve("backups"));
         cluster.launch("scratch", "m3");
+        cluster.launch("bereft", "m3", "-s", "files");
+        site.client("storage volume create default cache --target m3");
+        site.client("storage volume attach default cache bereft cache /cache");
         cluster.launch("reader", "m3", "-s", "files");
         site.client("storage volume attach default spool reader spool /spool");
         assertThat(site.plan(4, request)).contains("m3 answers");
@@ -92,7 +95,7 @@ class ReplaceMemberIT {
                 .contains("is no key");
         assertThat(site.plan(0, request))
                 .contains(
-                        "Data of 2 instances and 1 volume is lost",
+                        "Data of 2 instances and 2 volumes is lost",
                         "scratch comes back from nowhere",
                         "mail comes back from the backup",
                         "onbtrfs comes back from the old disk, pool fast");
@@ -102,7 +105,12 @@ class ReplaceMemberIT {
         assertThat(site.client("exec mail -- busybox cat /spool/letter")).isEqualTo("saved");
         assertThat(site.client("list -f csv -c n")).doesNotContain("scratch");
         assertThat(site.client("exec reader -- busybox cat /spool/letter")).isEqualTo("saved");
-        site.client("delete -f mail reader");
+        assertThat(site.client("list bereft -f csv -c s")).isEqualTo("STOPPED");
+        site.client("delete -f mail reader bereft");
+        if (site.client("storage volume list default -f csv")
+                .contains("Empty: the original was lost")) {
+            site.client("storage volume delete default cache --target m3");
+        }
         site.client("storage volume delete default spool --target m3");
     }
 
@@ -153,21 +161,14 @@ class ReplaceMemberIT {
     /// Lets the join fail after the token is spent and the pools are compared, which is when LXD
     /// deletes the pools that it has made.
     private static void afterLateFailure(JoinSite site, GateProxy server, String request) {
-        boolean engine = site.cluster() instanceof PileusCluster;
-        Runnable fault =
-                engine
-                        ? () ->
-                                site.createNetwork(
-                                        "late", "--type macvlan parent=eth0", "--type macvlan")
-                        : () -> site.clientAt("m3", "storage set files user.planted=yes");
-        assertThat(site.applyWithBeforeJoin(1, server, fault))
+        assertThat(site.applyWithLateFailure(server, "m3", "files"))
                 .contains("m3 did not join", "The token is revoked", "is not finished");
         assertThat(site.trust()).containsExactly("m1", "m2");
         assertThat(site.clientAt("m3", "list -f csv -c ns").lines())
                 .containsExactly("idle,STOPPED", "onbtrfs,STOPPED", "ondir,STOPPED");
         assertThat(site.plan(4, request.replace("replace", "join")))
                 .contains("A replacement of m3 is not finished");
-        site.plan(0, request + (engine ? " --set network:late:parent=eth0" : ""));
+
         site.apply(0);
     }
 

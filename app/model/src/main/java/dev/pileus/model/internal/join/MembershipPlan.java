@@ -22,7 +22,6 @@ import dev.pileus.model.internal.join.run.JoinRun;
 import dev.pileus.model.internal.join.run.MembershipTasks;
 import dev.pileus.model.internal.planning.Identifying;
 import dev.pileus.model.internal.planning.Resuming;
-import dev.pileus.model.internal.steps.PlanRuns;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
@@ -273,10 +272,17 @@ public record MembershipPlan(
         return true;
     }
 
-    /// One instance, volume or forward that fails does not keep the others down.
+    /// One instance, volume or forward that fails does not keep the others down, unless their
+    /// recovery needs it.
     @Override
     public boolean goesOnAfterFailure(Step failed) {
-        return switch (failed.task()) {
+        return concernsOneItem(failed)
+                && !(failed.task() instanceof ArchiveReturn(var run, var item, _)
+                        && run.intent().isNeededByDisks(item));
+    }
+
+    private static boolean concernsOneItem(Step step) {
+        return switch (step.task()) {
             case ArchiveReturn _,
                     InstanceReturn.MoveBack _,
                     InstanceReturn.Start _,
@@ -333,8 +339,17 @@ public record MembershipPlan(
 
     private Outcome runAndForget(PlanRunner.Permit permit, Progress progress, JoinJournal journal) {
         var outcome = StepPlan.super.run(permit, progress);
-        if (outcome.isDone() && PlanRuns.readBack(permit).confirm().isAsPlanned()) {
-            journal.delete();
+        if (outcome.isDone()) {
+            journal.close();
+        } else {
+            journal.finish(
+                    steps.stream()
+                            .filter(step ->
+                                    concernsOneItem(step)
+                                            && PlanSheet.State.DONE.equals(
+                                                    outcome.states().get(step)))
+                            .map(MembershipSteps::id)
+                            .toList());
         }
         return outcome;
     }

@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.join;
 
+import dev.pileus.api.MemberStatus;
 import dev.pileus.api.MemberUpdate;
 import dev.pileus.api.StoragePool.NewStoragePool;
 import dev.pileus.client.Endpoint;
@@ -78,12 +79,16 @@ final class MembershipPlanner {
         var joined = earlier.filter(this::hasJoined);
         if (joined.isPresent()) {
             var run = new JoinRun(sources, cluster, journal, joined.get().intent());
+            if (!run.intent().target().equals(request.target())
+                    || !backups().equals(Optional.ofNullable(run.intent().backups()))) {
+                checks.add(Topic.of("settings").warning("savedOptions", name()));
+            }
             return new MembershipPlan(
                     request,
-                    List.of(),
+                    checks,
                     Optional.empty(),
                     Optional.of(run),
-                    new MembershipSteps(run).afterJoin(joined.get().stage()),
+                    new MembershipSteps(run).remaining(joined.get()),
                     true);
         }
         checkMember();
@@ -104,7 +109,11 @@ final class MembershipPlanner {
         var certificate = entry.intent().target().server().certificate();
         return entry.hasReached(Stage.JOINING)
                 && certificate.equals(request.target().server().certificate())
-                && cluster.member(name()).isPresent()
+                && entry.intent().replaces() == replaces()
+                && cluster.member(name())
+                        .filter(member ->
+                                member.condition() != MemberStatus.OFFLINE && !member.isSilent())
+                        .isPresent()
                 && cluster.certificates().stream()
                         .anyMatch(trusted -> trusted.fingerprint().equals(certificate));
     }
@@ -134,7 +143,7 @@ final class MembershipPlanner {
                         request instanceof MembershipRequest.Join join
                                 ? join.placement(cluster)
                                 : new MemberUpdate(List.of(), "", "", Map.of(), List.of()));
-        var former = replaces() ? Optional.of(deadMember()) : lostDatabase(own, image);
+        var former = replaces() ? Optional.of(deadMember()) : lostDatabase(own);
         var records =
                 former.orElseGet(() ->
                         ofSameServer()
@@ -143,6 +152,9 @@ final class MembershipPlanner {
         var review = new ServerReview.Reader(request, sources, cluster, former).read(opened, image);
         checks.addAll(review.checks());
         var data = origins(records, own, review);
+        if (!replaces() && data.stream().anyMatch(DataReturn::losesData)) {
+            checks.add(Topic.of("data").obstacle("otherJoin", name(), journal.file().toString()));
+        }
         var intent =
                 new JoinIntent(
                         request.target(),
@@ -199,10 +211,15 @@ final class MembershipPlanner {
     }
 
     /// Returns the records that a server had before a join broke off and its database was reset.
-    private Optional<MemberRecords> lostDatabase(MemberRecords own, ClusterImage image) {
-        return ofSameServer()
+    private Optional<MemberRecords> lostDatabase(MemberRecords own) {
+        return earlier.filter(
+                        entry -> entry.stage() == Stage.REMOVED || entry.stage() == Stage.JOINING)
+                .map(JoinJournal.Entry::intent)
                 .filter(intent -> !intent.records().items().isEmpty())
-                .filter(intent -> !intent.hasOwnDatabase() || image.definitions().pools().isEmpty())
+                .filter(intent ->
+                        !intent.hasOwnDatabase()
+                                || own.items().isEmpty()
+                                || ofSameServer().isEmpty())
                 .map(intent -> intent.records().with(own.placement()));
     }
 
@@ -232,9 +249,9 @@ final class MembershipPlanner {
         boolean staysTrusted =
                 review.server().endpoint() instanceof Endpoint.Unix
                         || sources.connection().api().firstEndpoint() instanceof Endpoint.Https;
-        checks.addAll(
-                new DataChecks(cluster, name(), records, data)
-                        .all(review.pools(), review.server().recovers() && staysTrusted));
+        var dataChecks = new DataChecks(cluster, name(), records, data);
+        checks.addAll(dataChecks.hosts(review.server().image()));
+        checks.addAll(dataChecks.all(review.pools(), review.server().recovers() && staysTrusted));
         return data;
     }
 

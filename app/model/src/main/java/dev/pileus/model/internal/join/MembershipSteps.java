@@ -21,12 +21,15 @@ import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.internal.steps.ContextTask;
 import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -86,8 +89,31 @@ record MembershipSteps(JoinRun run) {
         return steps;
     }
 
-    /// Restores volumes first, since a recovered instance may attach one.
-    List<Step> afterJoin(Stage reached) {
+    /// Returns what is left once the server has joined, without the steps for instances that have
+    /// been deleted since.
+    List<Step> remaining(JoinJournal.Entry entry) {
+        var deleted = new HashSet<String>();
+        for (var data : run.intent().data()) {
+            if (entry.stage() == Stage.RECOVERED
+                    && !data.losesData()
+                    && data.item().type() == DataItem.Type.INSTANCE
+                    && run.cluster().instance(data.item().key()).isEmpty()) {
+                deleted.add(data.item().title());
+            }
+        }
+        return afterJoin(entry.stage()).stream()
+                .filter(step ->
+                        !entry.finished().contains(id(step)) && !deleted.contains(step.subject()))
+                .toList();
+    }
+
+    /// Returns the name of a step in the journal.
+    static String id(Step step) {
+        return Messages.symbolic().text(step.action()) + " " + step.subject();
+    }
+
+    /// Restores first only the volumes that a recovered instance attaches.
+    private List<Step> afterJoin(Stage reached) {
         var intent = run.intent();
         var steps = new ArrayList<Step>();
         if (reached != Stage.RECOVERED) {
@@ -101,11 +127,14 @@ record MembershipSteps(JoinRun run) {
                                     + String.join(", ", new TreeSet<>(placement.groups())),
                             new MembershipTasks.Place(run)));
         }
-        steps.addAll(restores(DataItem.Type.VOLUME));
+        steps.addAll(restores(intent::isNeededByDisks));
         if (reached != Stage.RECOVERED && !intent.from(Origin.DISK).isEmpty()) {
             steps.add(step(name(), "recover", "", new MembershipTasks.Recover(run)));
         }
 
+        steps.addAll(
+                restores(item ->
+                        item.type() == DataItem.Type.VOLUME && !intent.isNeededByDisks(item)));
         intent.from(Origin.SHARED)
                 .forEach(item ->
                         steps.add(
@@ -114,7 +143,7 @@ record MembershipSteps(JoinRun run) {
                                         "moveBack",
                                         name(),
                                         new InstanceReturn.MoveBack(item.key(), name()))));
-        steps.addAll(restores(DataItem.Type.INSTANCE));
+        steps.addAll(restores(item -> item.type() == DataItem.Type.INSTANCE));
         intent.data().stream()
                 .filter(DataReturn::starts)
                 .map(DataReturn::item)
@@ -137,9 +166,9 @@ record MembershipSteps(JoinRun run) {
         return steps;
     }
 
-    private List<Step> restores(DataItem.Type type) {
+    private List<Step> restores(Predicate<DataItem> wanted) {
         return archives(run)
-                .filter(task -> task.item().type() == type)
+                .filter(task -> wanted.test(task.item()))
                 .map(task ->
                         step(task.item().title(), "restore", task.archive().backup().name(), task))
                 .toList();

@@ -28,6 +28,12 @@ public record InternalCapabilities(Server server) {
         return server.product() == Product.INCUS || server.product() == Product.LXD;
     }
 
+    /// Returns whether a recovery reads a pool that the database lacks. LXD 6.7 has
+    /// `source.recover` instead.
+    public boolean scansUnknownPools() {
+        return !server.has("storage_source_recover");
+    }
+
     /// Returns whether a failed join can leave a member that is not listed.
     public boolean hidesPendingMembers() {
         return server.product() == Product.INCUS;

@@ -1,6 +1,8 @@
 package dev.pileus.model.internal.join.check;
 
+import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Instance;
+import dev.pileus.api.MemberStatus;
 import dev.pileus.model.internal.join.check.JoinCheck.Topic;
 import dev.pileus.model.internal.join.data.DataItem;
 import dev.pileus.model.internal.join.data.DataReturn;
@@ -8,12 +10,15 @@ import dev.pileus.model.internal.join.data.DataReturn.Origin;
 import dev.pileus.model.internal.join.data.MemberRecords;
 import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Checks that the cluster can take in all that a server's disks hold, since a recovery imports
 /// everything or nothing.
@@ -40,7 +45,11 @@ public record DataChecks(
             namesake(item, recorded.contains(item.id())).ifPresent(checks::add);
         }
         named(onDisks, item -> !recorded.contains(item.id()))
-                .ifPresent(names -> checks.add(DATA.warning("unrecorded", names)));
+                .ifPresent(names ->
+                        checks.add(
+                                records.address().isEmpty()
+                                        ? DATA.obstacle("orphans", names)
+                                        : DATA.warning("unrecorded", names)));
         named(records.items(), item -> item.pool().isEmpty())
                 .ifPresent(names -> checks.add(DATA.obstacle("poolUntold", names)));
         named(records.items(), item -> item.power() == DataItem.Power.UNKNOWN)
@@ -52,8 +61,51 @@ public record DataChecks(
         }
         for (var setup : pools) {
             pool(setup, onDisks).ifPresent(checks::add);
+            setup.scan().missing().stream()
+                    .filter(missing -> missing.in(cluster.definitions()).isEmpty())
+                    .forEach(missing -> checks.add(DATA.obstacle("dependency", missing.title())));
         }
         return checks;
+    }
+
+    /// Checks that the server can run the instances that come back, and that another member can
+    /// hold those on shared storage meanwhile.
+    public List<JoinCheck> hosts(ClusterImage server) {
+        var checks = new ArrayList<JoinCheck>();
+        var returning =
+                data.stream()
+                        .filter(entry -> entry.origin() != Origin.NOWHERE)
+                        .map(DataReturn::item)
+                        .toList();
+        named(returning, item -> !canRun(server, item.instance()))
+                .ifPresent(names -> checks.add(DATA.obstacle("cannotRun", names)));
+        if (data.stream().anyMatch(entry -> entry.origin() == Origin.SHARED)
+                && cluster.member(member)
+                        .filter(dead -> rescuer(cluster, dead.member()).isEmpty())
+                        .isPresent()) {
+            checks.add(DATA.obstacle("noRescuer"));
+        }
+        return checks;
+    }
+
+    /// Returns the member that takes a dead one's instances on shared storage; if possible one in
+    /// all of its groups, to which a project may be restricted.
+    public static Optional<String> rescuer(ClusterImage cluster, ClusterMember dead) {
+        return cluster.members().stream()
+                .filter(MemberImage::answers)
+                .map(MemberImage::member)
+                .filter(member ->
+                        member.condition() == MemberStatus.ONLINE
+                                && member.architecture().equals(dead.architecture()))
+                .min(Comparator.comparing(member -> !member.groups().containsAll(dead.groups())))
+                .map(ClusterMember::serverName);
+    }
+
+    private static boolean canRun(ClusterImage server, @Nullable Instance instance) {
+        return instance == null
+                || (server.server().environment().architectures().contains(instance.architecture())
+                        && (!instance.isVirtualMachine()
+                                || server.server().environment().driver().contains("qemu")));
     }
 
     private Optional<JoinCheck> namesake(DataItem item, boolean isRecorded) {
@@ -80,15 +132,16 @@ public record DataChecks(
 
     private Optional<JoinCheck> pool(PoolSetup setup, List<DataItem> onDisks) {
         var name = setup.pool().name();
-        var held = onDisks.stream().filter(item -> item.pool().equals(name)).toList();
         var source = PoolSetup.source(setup.keys());
-        if (setup.way() == PoolSetup.Way.SHARED || setup.check().isObstacle()) {
-            return Optional.empty();
-        }
-        if (held.isEmpty() && records.hasDataIn(name) && !source.isEmpty()) {
-            return Optional.of(setup.check().topic().warning("sourceEmpty", name, source));
-        }
-        return Optional.empty();
+        boolean wasSearched =
+                setup.way() != PoolSetup.Way.SHARED
+                        && !setup.check().isObstacle()
+                        && !source.isEmpty();
+        return wasSearched
+                        && records.hasDataIn(name)
+                        && onDisks.stream().noneMatch(item -> item.pool().equals(name))
+                ? Optional.of(setup.check().topic().warning("sourceEmpty", name, source))
+                : Optional.empty();
     }
 
     private static Optional<Phrase> named(List<DataItem> items, Predicate<DataItem> test) {

@@ -61,7 +61,7 @@ public record JoinCheck(Level level, Topic topic, Phrase finding, Phrase advice)
             return new JoinCheck(Level.WARNING, this, remark.headline(), remark.detail());
         }
 
-        JoinCheck warning(String key, Object... arguments) {
+        public JoinCheck warning(String key, Object... arguments) {
             return result(Level.WARNING, key, arguments);
         }
 

@@ -119,7 +119,15 @@ public record PoolChecks(
             return refused(pool, "sourceUnknown", "");
         }
         var content = server.host().at(PoolSetup.place(pool, source)).content();
-        if (content.holdsNothing() || (content == Content.FILES && !source.isEmpty())) {
+        // A scan sets properties of a dataset, so it must not meet one that never was this pool.
+        boolean isOtherName =
+                PoolSetup.place(pool, source).isEmpty()
+                        && records.keysKnown()
+                        && !source.equals(
+                                PoolSetup.source(records.keys().of(Owner.POOL, pool.name())));
+        if (isOtherName
+                || content.holdsNothing()
+                || (content == Content.FILES && !source.isEmpty())) {
             return created(pool);
         }
         if (!server.recovers()) {
@@ -130,9 +138,14 @@ public record PoolChecks(
         if (content == Content.UNKNOWN && source.isEmpty() && !pool.driver().equals("dir")) {
             return guarded ? refused(pool, "loopUnknown", "") : created(pool);
         }
+        if (!capabilities().scansUnknownPools()) {
+            return expectsData(pool) || content != Content.UNKNOWN
+                    ? refused(pool, "recoverByHand", source)
+                    : created(pool);
+        }
         var unmountable = mountFailure(pool);
         if (unmountable.isPresent()) {
-            return guarded || content != Content.UNKNOWN
+            return expectsData(pool) || content != Content.UNKNOWN
                     ? refused(pool, "scanFailed", unmountable.get())
                     : created(pool);
         }

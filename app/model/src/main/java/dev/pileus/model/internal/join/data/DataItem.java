@@ -103,6 +103,12 @@ public record DataItem(
         return DeviceReferences.of(instance == null ? Map.of() : instance.expandedDevices());
     }
 
+    /// Returns whether an instance of this name has another UUID than the saved one.
+    public boolean isOtherThan(Instance found) {
+        var saved = instance == null ? "" : instance.volatileKey("volatile.uuid");
+        return !saved.isEmpty() && !List.of("", saved).contains(found.volatileKey("volatile.uuid"));
+    }
+
     public DataItem withoutRecord() {
         return new DataItem(type, project, pool, name, Power.STOPPED, List.of(), null, null);
     }

@@ -2,9 +2,9 @@ package dev.pileus.model.internal.join.run;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceState.InstanceStateChange;
-import dev.pileus.api.MemberStatus;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.expected.ExpectedInstance;
+import dev.pileus.model.internal.join.check.DataChecks;
 import dev.pileus.model.internal.maintenance.Relocation;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
@@ -12,9 +12,7 @@ import dev.pileus.model.internal.steps.ContextTask;
 import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.store.InstanceKey;
-import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Phrase;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
@@ -33,20 +31,8 @@ public final class InstanceReturn {
                                     !MembershipTasks.hasReturned(context.server(), member))
                             .orElseThrow(
                                     () -> new FailedException(Phrase.of("joining.run.changed")));
-            var target =
-                    run.cluster().members().stream()
-                            .filter(MemberImage::answers)
-                            .map(MemberImage::member)
-                            .filter(member ->
-                                    member.condition() == MemberStatus.ONLINE
-                                            && member.architecture().equals(dead.architecture()))
-                            .min(
-                                    Comparator.comparing(
-                                            member -> !member.groups().containsAll(dead.groups())))
-                            .orElseThrow(() ->
-                                    new FailedException(
-                                            Phrase.of("joining.run.noRescuer", instance.title())));
-            new Relocation(instance, target.serverName()).move(context, false);
+            new Relocation(instance, DataChecks.rescuer(run.cluster(), dead).orElseThrow())
+                    .move(context, false);
         }
 
         @Override

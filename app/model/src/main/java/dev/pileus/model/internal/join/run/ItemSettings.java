@@ -5,7 +5,9 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.api.InstanceUpdate;
 import dev.pileus.api.StorageVolume;
+import dev.pileus.api.StorageVolume.NewVolume;
 import dev.pileus.api.VolumeSnapshot;
+import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.calls.Reads;
@@ -22,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -42,7 +45,7 @@ record ItemSettings(DataItem item, String member) {
     /// Returns what holds once the settings are restored.
     Postcondition expected() {
         var instance = item.instance();
-        var volume = item.volume();
+        var volume = isEditable() ? item.volume() : null;
         return switch (item.type()) {
             case INSTANCE ->
                     StoredObjects.instance(item.key())
@@ -82,6 +85,14 @@ record ItemSettings(DataItem item, String member) {
         }
         var calls = context.server().instances();
         var recovered = calls.get(item.project(), item.name()).value();
+        if (item.isOtherThan(recovered)) {
+            context.readBack()
+                    .found(
+                            ResultFinding.differs(
+                                    Phrase.of("joining.run.otherInstance", item.title()),
+                                    Phrase.verbatim("")));
+            return;
+        }
         var update = updateOf(recovered);
         if (update.equals(recovered.writable())) {
             return;
@@ -120,7 +131,7 @@ record ItemSettings(DataItem item, String member) {
     /// LXD lets no volume change its UUID.
     void restoreVolume(ServerApi server) {
         var saved = item.volume();
-        if (saved == null) {
+        if (saved == null || !isEditable()) {
             return;
         }
         var calls = server.collections().at(member);
@@ -128,9 +139,55 @@ record ItemSettings(DataItem item, String member) {
         var config = new HashMap<>(saved.config());
         config.compute("volatile.uuid", (key, _) -> recovered.config().get(key));
         var update = new ConfigUpdate(saved.description(), config);
-        if (!update.equals(recovered.writable())) {
-            calls.update(path(), item.project(), update, "");
+        if (update.equals(recovered.writable())) {
+            return;
         }
+        try {
+            calls.update(path(), item.project(), update, "");
+        } catch (ClientException refused) {
+            // Some keys of a driver are set only at the creation. The read-back names them.
+            config.keySet()
+                    .removeIf(key -> !key.matches("(volatile|security|snapshots|user)\\..*"));
+            recovered.config().forEach(config::putIfAbsent);
+            calls.update(path(), item.project(), new ConfigUpdate(saved.description(), config), "");
+        }
+    }
+
+    /// Creates an empty volume in the place of a lost one, and says so.
+    void createEmpty(StepContext context) {
+        var server = context.server();
+        var content =
+                Optional.ofNullable(item.volume())
+                        .filter(volume -> !volume.hasFiles())
+                        .map(_ -> StorageVolume.BLOCK)
+                        .orElse(StorageVolume.FILESYSTEM);
+        if (Reads.ifFound(
+                        () ->
+                                server.collections()
+                                        .at(member)
+                                        .get(path(), item.project(), JsonNode.class))
+                .isEmpty()) {
+            server.volumes()
+                    .create(
+                            item.project(),
+                            item.pool(),
+                            member,
+                            new NewVolume(
+                                    item.name(),
+                                    StorageVolume.CUSTOM,
+                                    content,
+                                    "Empty: the original was lost",
+                                    Map.of(),
+                                    NewVolume.Source.NONE));
+        }
+        context.readBack().note(Phrase.of("joining.result.emptyVolume", item.title()));
+    }
+
+    /// Servers refuse any change of an ISO volume.
+    private boolean isEditable() {
+        return Optional.ofNullable(item.volume())
+                .filter(volume -> !volume.contentType().equals(StorageVolume.ISO))
+                .isPresent();
     }
 
     private void restore(StepContext context, DataItem.Snapshot saved) {

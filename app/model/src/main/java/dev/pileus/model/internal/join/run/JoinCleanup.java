@@ -61,7 +61,7 @@ record JoinCleanup(
                 run.intent().data().stream()
                         .filter(DataReturn::starts)
                         .forEach(data -> there.run(new InstanceReturn.Start(data.item().key())));
-                run.journal().delete();
+                run.journal().close();
             }
             return told;
         } catch (ClientException | FailedException failure) {

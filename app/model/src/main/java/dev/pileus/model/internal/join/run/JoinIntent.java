@@ -3,6 +3,7 @@ package dev.pileus.model.internal.join.run;
 import dev.pileus.api.StoragePool.NewStoragePool;
 import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.internal.backup.restore.BackupLocation;
+import dev.pileus.model.internal.backup.restore.DeviceReferences;
 import dev.pileus.model.internal.join.data.DataItem;
 import dev.pileus.model.internal.join.data.DataReturn;
 import dev.pileus.model.internal.join.data.DataReturn.Origin;
@@ -12,6 +13,7 @@ import dev.pileus.model.internal.join.server.OwnKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +47,21 @@ public record JoinIntent(
                 .filter(entry -> entry.origin() == origin)
                 .map(DataReturn::item)
                 .toList();
+    }
+
+    /// Returns whether an item is a volume that an instance on the disks may attach.
+    public boolean isNeededByDisks(DataItem item) {
+        return item.type() == DataItem.Type.VOLUME
+                && mayAttach(disk ->
+                        disk.pool().equals(item.pool()) && disk.volume().equals(item.name()));
+    }
+
+    /// Returns whether an instance on the disks has such a disk device, or devices that are
+    /// unknown.
+    boolean mayAttach(Predicate<DeviceReferences> disk) {
+        return from(Origin.DISK).stream()
+                .filter(item -> item.type() == DataItem.Type.INSTANCE)
+                .anyMatch(item -> item.instance() == null || item.devices().anyMatch(disk));
     }
 
     /// Returns whether the server's database is its own, and not one that the console has filled

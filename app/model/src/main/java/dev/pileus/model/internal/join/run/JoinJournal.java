@@ -1,6 +1,7 @@
 package dev.pileus.model.internal.join.run;
 
 import dev.pileus.api.Json;
+import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.base.internal.Sha256;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
@@ -14,9 +15,12 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -42,8 +46,11 @@ public record JoinJournal(Path file) {
     }
 
     /// The content of the file.
-    public record Entry(int version, Stage stage, JoinIntent intent) {
+    ///
+    /// @param finished the steps after the join that a failed run has completed
+    public record Entry(int version, Stage stage, JoinIntent intent, Set<String> finished) {
         public Entry {
+            finished = Set.copyOf(finished);
             Stream.of(stage, intent).forEach(Objects::requireNonNull);
         }
 
@@ -90,18 +97,32 @@ public record JoinJournal(Path file) {
     }
 
     public void write(Stage stage, JoinIntent intent) {
+        write(new Entry(VERSION, stage, intent, Set.of()));
+    }
+
+    /// Records completed steps, so that a later run does not start or restore again what the user
+    /// has stopped or deleted since.
+    public void finish(Collection<String> steps) {
+        for (var entry : read().stream().toList()) {
+            var all = new HashSet<>(entry.finished());
+            all.addAll(steps);
+            write(new Entry(VERSION, entry.stage(), entry.intent(), all));
+        }
+    }
+
+    private void write(Entry entry) {
         try {
-            AtomicFile.write(
-                    file,
-                    Json.mapper().writeValueAsString(new Entry(VERSION, stage, intent)) + "\n");
+            AtomicFile.write(file, Json.mapper().writeValueAsString(entry) + "\n");
         } catch (IOException failure) {
             throw unusable(failure);
         }
     }
 
-    public void delete() {
+    /// Ends the run. The file stays under another name until the member's next run, since it may be
+    /// the only copy of settings that a server has refused.
+    public void close() {
         try {
-            Files.deleteIfExists(file);
+            DurableFiles.rename(file, file.resolveSibling(file.getFileName() + ".done"));
         } catch (IOException failure) {
             throw unusable(failure);
         }

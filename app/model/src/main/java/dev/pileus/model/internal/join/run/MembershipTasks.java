@@ -6,8 +6,10 @@ import dev.pileus.api.MemberUpdate;
 import dev.pileus.api.Profile;
 import dev.pileus.api.Profile.NewProfile;
 import dev.pileus.api.Project;
+import dev.pileus.api.StoragePool.NewStoragePool;
 import dev.pileus.base.internal.Retry;
 import dev.pileus.client.ClientException;
+import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
@@ -105,6 +107,9 @@ public final class MembershipTasks {
                             () -> cluster.members().change(run.name(), this::placed),
                             ClientException.class,
                             _ -> true);
+            if (run.intent().from(Origin.DISK).isEmpty()) {
+                run.reach(Stage.RECOVERED);
+            }
         }
 
         private MemberUpdate placed(MemberUpdate present) {
@@ -140,7 +145,7 @@ public final class MembershipTasks {
                             .distinct()
                             .map(RecoveryScan::known)
                             .toList();
-            run.onMember(member -> RecoveryScan.importAll(member, pools));
+            run.onMember(member -> importAll(context.withServer(member), pools));
             settings().forEach(item -> item.restore(context));
             run.reach(Stage.RECOVERED);
         }
@@ -148,6 +153,23 @@ public final class MembershipTasks {
         @Override
         public List<Postcondition> postconditions() {
             return settings().map(ItemSettings::expected).toList();
+        }
+
+        /// Older servers import nothing while one instance attaches a volume that does not exist.
+        private void importAll(StepContext member, List<NewStoragePool> pools) {
+            var lost =
+                    run.intent().from(Origin.NOWHERE).stream()
+                            .filter(run.intent()::isNeededByDisks)
+                            .toList();
+            try {
+                RecoveryScan.importAll(member.server(), pools);
+            } catch (ClientException refused) {
+                if (lost.isEmpty() || !(refused.failure() instanceof Failure.Refused)) {
+                    throw refused;
+                }
+                lost.forEach(volume -> new ItemSettings(volume, run.name()).createEmpty(member));
+                RecoveryScan.importAll(member.server(), pools);
+            }
         }
 
         private Stream<ItemSettings> settings() {
@@ -224,13 +246,13 @@ public final class MembershipTasks {
             return Stream.concat(
                             projects.stream()
                                     .map(project ->
-                                            StoredObjects.resource(
+                                            StoredObjects.editable(
                                                             ResourceKinds.PROJECT,
                                                             new Entity.Project(project.name()))
                                                     .has(project.config())),
                             profiles.stream()
                                     .map(profile ->
-                                            StoredObjects.resource(
+                                            StoredObjects.editable(
                                                             ResourceKinds.PROFILE,
                                                             new Entity.Profile(
                                                                     profile.project(),

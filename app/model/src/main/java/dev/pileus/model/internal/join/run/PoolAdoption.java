@@ -28,10 +28,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Gives a standalone server the old member's local pools. A join keeps a pool that the server has,
@@ -40,8 +37,6 @@ import java.util.stream.Stream;
 ///
 /// @param created the local pools that hold nothing to adopt
 public record PoolAdoption(JoinRun run, List<NewStoragePool> created) implements ContextTask {
-    private static final Pattern DEPENDENCY =
-            Pattern.compile("(Project|Profile|Network) \"([^\"]+)\"(?: in project \"([^\"]+)\")?");
 
     @Override
     public void run(StepContext context) {
@@ -66,13 +61,13 @@ public record PoolAdoption(JoinRun run, List<NewStoragePool> created) implements
 
     private void adopt(ServerApi server, List<NewStoragePool> pools) {
         // A scan names the profiles and networks of a project only once that exists.
-        boolean usesOvn = false;
+        boolean needsCluster = attachesOtherVolumes();
         for (int scan = 0; scan < 2; scan++) {
             for (var missing : RecoveryScan.of(server, pools).missing()) {
-                usesOvn |= !provide(server, missing);
+                needsCluster |= !provide(server, missing);
             }
         }
-        if ((usesOvn || attachesLaterVolumes())
+        if (needsCluster
                 && new InternalCapabilities(run.cluster().server()).hasUpstreamPoolTables()) {
             run.intent().adopted().forEach(new PoolRegistration(server)::register);
         } else {
@@ -105,57 +100,33 @@ public record PoolAdoption(JoinRun run, List<NewStoragePool> created) implements
 
     /// Creates a definition that the volumes need. The join replaces it by the cluster's.
     ///
-    /// @return false for an OVN network, which a standalone server cannot have
-    private boolean provide(ServerApi server, String missing) {
-        Supplier<FailedException> unavailable =
-                () -> new FailedException(Phrase.of("joining.run.dependency", missing));
-        var named = DEPENDENCY.matcher(missing);
-        if (!named.matches()) {
-            throw unavailable.get();
-        }
-        var name = named.group(2);
-        if (named.group(1).equals("Network") && isOvn(named.group(3), name)) {
-            return false;
-        }
-        switch (named.group(1)) {
-            case "Project" -> copy(server, definitions().project(name).orElseThrow(unavailable));
-            case "Profile" ->
-                    copy(
-                            server,
-                            definitions()
-                                    .profile(
-                                            definitions().home(named.group(3), "features.profiles"),
-                                            name)
-                                    .orElseThrow(unavailable));
-            default ->
-                    copy(
-                            server,
-                            OwnKeys.networks(run.cluster()).stream()
-                                    .filter(network -> network.name().equals(name))
-                                    .findFirst()
-                                    .orElseThrow(unavailable));
+    /// @return false for an OVN network or a shared pool, which a standalone server must not have
+    private boolean provide(ServerApi server, RecoveryScan.Dependency missing) {
+        switch (missing.in(definitions()).orElse(null)) {
+            case Project project -> copy(server, project);
+            case Profile profile -> copy(server, profile);
+            case Network network when !network.type().equals("ovn") -> copy(server, network);
+            case null ->
+                    throw new FailedException(
+                            Phrase.of("joining.check.dependency", missing.title()));
+            default -> {
+                return false;
+            }
         }
         return true;
     }
 
-    private boolean isOvn(String project, String name) {
-        return definitions()
-                .network(definitions().home(project, "features.networks"), name)
-                .filter(network -> network.type().equals("ovn"))
-                .isPresent();
-    }
-
-    /// Returns whether an instance on the disks attaches a volume that it gets only after the join,
-    /// from shared storage or a backup.
-    private boolean attachesLaterVolumes() {
-        var pools = new HashSet<String>();
-        definitions().pools().stream()
-                .filter(run.cluster().capabilities()::isShared)
-                .forEach(pool -> pools.add(pool.name()));
-        run.intent().from(Origin.BACKUP).forEach(item -> pools.add(item.pool()));
-        return run.intent().from(Origin.DISK).stream()
-                .flatMap(DataItem::devices)
-                .anyMatch(device -> device.needsVolume() && pools.contains(device.pool()));
+    /// Returns whether an instance on the disks may attach a volume that they do not hold.
+    private boolean attachesOtherVolumes() {
+        var shared =
+                definitions().pools().stream()
+                        .filter(run.cluster().capabilities()::isShared)
+                        .map(StoragePool::name)
+                        .toList();
+        var intent = run.intent();
+        return (!shared.isEmpty() && intent.mayAttach(disk -> shared.contains(disk.pool())))
+                || intent.data().stream()
+                        .anyMatch(data -> data.losesData() && intent.isNeededByDisks(data.item()));
     }
 
     private static void copy(ServerApi server, Project project) {
@@ -224,19 +195,8 @@ public record PoolAdoption(JoinRun run, List<NewStoragePool> created) implements
         if (item.type() == DataItem.Type.VOLUME) {
             new ItemSettings(item, "").restoreVolume(server);
         }
-        if (item.type() != DataItem.Type.INSTANCE) {
-            return;
-        }
-        var uuid =
-                server.instances()
-                        .get(item.project(), item.name())
-                        .value()
-                        .volatileKey("volatile.uuid");
-        var saved =
-                Optional.ofNullable(item.instance())
-                        .map(instance -> instance.volatileKey("volatile.uuid"))
-                        .orElse("");
-        if (!uuid.isEmpty() && !saved.isEmpty() && !uuid.equals(saved)) {
+        if (item.type() == DataItem.Type.INSTANCE
+                && item.isOtherThan(server.instances().get(item.project(), item.name()).value())) {
             throw new FailedException(Phrase.of("joining.run.otherInstance", item.title()));
         }
     }

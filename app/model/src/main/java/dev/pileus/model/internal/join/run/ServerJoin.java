@@ -80,6 +80,9 @@ public record ServerJoin(JoinRun run) implements ContextTask, Expecting {
             if (!planned.contains(InstanceKey.of(instance))) {
                 throw new FailedException(Phrase.of("joining.run.changed"));
             }
+            if (instance.isUp() && instance.ephemeral()) {
+                throw new FailedException(Phrase.of("joining.check.ephemeral", instance.name()));
+            }
             if (instance.isUp()) {
                 InstanceStop.shutDown(there, ShutdownLimit.forDiskWork(instance));
             }

@@ -52,7 +52,11 @@ public record OwnKeys(Map<String, String> values) {
         /// Returns the part of a configuration that must be equal on all members.
         public Map<String, String> common(Map<String, String> config) {
             var common = new TreeMap<>(config);
-            common.keySet().removeIf(key -> isOwn(key) || key.equals("volatile.initial_source"));
+            common.keySet()
+                    .removeIf(key ->
+                            isOwn(key)
+                                    || List.of("volatile.initial_source", "source.recover")
+                                            .contains(key));
             return common;
         }
     }

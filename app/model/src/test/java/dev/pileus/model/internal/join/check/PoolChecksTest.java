@@ -121,7 +121,24 @@ class PoolChecksTest {
                                 .check()
                                 .isObstacle())
                 .isTrue();
+        assertThat(
+                        check("zfs", former("tank"), Map.of("pool:data:source", "/dev/sdb"))
+                                .check()
+                                .isObstacle())
+                .isTrue();
+        assertThat(
+                        JoinScene.text(
+                                check("zfs", former("tank"), Map.of("pool:data:source", "tank"))
+                                        .check()))
+                .contains("OBSTACLE", "zpool import -f");
         assertThat(scanned).map(NewStoragePool::name).containsOnly("pileus-probe");
+    }
+
+    @Test
+    void scansNoDatasetThatWasNotThePool() {
+        assertThat(check("zfs", former("tank/incus"), Map.of("pool:data:source", "tank")).way())
+                .isEqualTo(PoolSetup.Way.CREATED);
+        assertThat(scanned).isEmpty();
     }
 
     @Test

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,7 +49,8 @@ class JoinRunTest {
                         List.of(new DataReturn(item, DataReturn.Origin.DISK, null, true)));
         journal().write(JoinJournal.Stage.REMOVED, intent);
         assertThat(JoinJournal.unfinished(home, CLUSTER))
-                .containsExactly(new JoinJournal.Entry(1, JoinJournal.Stage.REMOVED, intent));
+                .containsExactly(
+                        new JoinJournal.Entry(1, JoinJournal.Stage.REMOVED, intent, Set.of()));
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(journal().file())))
                 .isEqualTo("rw-------");
     }
