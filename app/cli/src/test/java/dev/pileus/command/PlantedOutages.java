@@ -59,7 +59,9 @@ final class PlantedOutages {
         drill.expect("srv-c DATABASE_DAMAGED");
 
         var next =
-                drill.poll(answer -> answer.toString().contains("have a whole copy"))
+                drill.poll(answer ->
+                                answer.toString()
+                                        .matches("(?s).*have a whole copy.*pileus plan replace.*"))
                         .at("/members/2/causes/0/next")
                         .asString();
         boolean onlyLog = next.contains("copy only raft");

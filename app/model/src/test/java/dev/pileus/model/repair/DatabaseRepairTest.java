@@ -54,7 +54,8 @@ class DatabaseRepairTest {
 
         assertThat(plan.steps()).map(StepPlan.Step::subject).containsOnly("m3");
         assertThat(plan.text("done").in(ENGLISH))
-                .contains("copy of m3", "remove m1, m2, m5 by force", "Never start a lost member");
+                .contains(
+                        "copy of m3", "replace or remove m1, m2, m5", "Never start a lost member");
         assertThat(plan.acknowledgement().orElseThrow().in(ENGLISH)).contains("m1, m2, m5");
     }
 

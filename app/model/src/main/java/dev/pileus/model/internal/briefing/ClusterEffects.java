@@ -7,6 +7,7 @@ import dev.pileus.model.internal.edits.SharedEdit;
 import dev.pileus.model.internal.effect.Affected;
 import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.effect.Effect.Kind;
+import dev.pileus.model.internal.join.check.ClusterChecks;
 import dev.pileus.model.internal.members.RemovalPlan;
 import dev.pileus.model.internal.microcloud.MicroCloud;
 import dev.pileus.model.internal.network.ListenerKind;
@@ -44,6 +45,11 @@ final class ClusterEffects {
         }
         boolean leftOut = OwnWork.of(image).isLeftOut(removal.member());
         var advice = Phrase.of(leftOut ? "repair.effect.save" : "members.effect.start");
+        var rescue = Phrase.of("members.effect.rescue");
+        if (ClusterChecks.offersReplacement(image, removal.member())) {
+            advice = Phrase.of("members.effect.replace", advice);
+            rescue = Phrase.of("members.effect.replace", rescue);
+        }
         var rescuable = removal.rescuable().stream().map(Affected::of).toList();
         var lost = new ArrayList<>(plan.destroys(image).stream().map(Affected::of).toList());
         plan.images().forEach(name -> lost.add(Affected.Type.IMAGE.named(name)));
@@ -51,7 +57,7 @@ final class ClusterEffects {
         var grounds =
                 plan.cautions().stream().filter(remark -> remark.tone() == Tone.DANGER).toList();
         for (var subject : lost) {
-            var reason = rescuable.contains(subject) ? Phrase.of("members.effect.rescue") : advice;
+            var reason = rescuable.contains(subject) ? rescue : advice;
             effects.add(
                     Effect.of(Kind.DATA_LOST, subject, "effect.lost")
                             .because(reason)

@@ -127,6 +127,24 @@ class MaintenanceEffectsTest {
     }
 
     @Test
+    void aForcedRemovalPointsToAReplacementWhereOneIsPossible() {
+        var remove = new MemberRequest.Remove("m3");
+        scene.add(guest("web").on("m3"));
+        assertThat(lines(brief(remove, scene))).noneMatch(line -> line.contains("plan replace"));
+
+        scene.status("Offline", "m3").silent("m3");
+        assertThat(lines(brief(remove, scene)).getFirst()).contains("web", "pileus plan replace");
+
+        var microCloud =
+                cluster(Software.LXD_6_9, "dir")
+                        .config("user.microcloud", "2.1.1")
+                        .status("Offline", "m3")
+                        .silent("m3");
+        assertThat(lines(brief(remove, microCloud)))
+                .noneMatch(line -> line.contains("plan replace"));
+    }
+
+    @Test
     void aRefusedPlanListsOnlyItsObstacles() {
         var image = scene.add(guest("web")).status("Offline", "m2", "m3").image();
         var plan = Planner.plan(Requests.of(EVACUATE), PlanFacts.of(image, ""));

@@ -37,9 +37,7 @@ final class DatabaseDamagedCause implements OutageCause {
             MemberReading member, ClusterEvidence cluster, DaemonLog.Entry line) {
         var folder = member.state().orElseThrow().directory() + "/database";
         var finding = found(member, EvidenceTexts.logged(member, line), folder);
-        if (LOCAL.matcher(line.text()).find()) {
-            return finding.withNext(Phrase.of("diagnosis.damaged.local", member.name(), folder));
-        }
+
         var advice =
                 member.state().orElseThrow().hasReplicaIdentity()
                         ? "diagnosis.damaged.log"
@@ -49,9 +47,17 @@ final class DatabaseDamagedCause implements OutageCause {
                         .filter(entry ->
                                 entry.isLeader() && !entry.serverName().equals(member.name()))
                         .findFirst();
-        return leader.map(donor ->
-                        finding.withNext(
-                                Phrase.of(advice, member.name(), folder, donor.serverName())))
+        if (LOCAL.matcher(line.text()).find()) {
+            var restore = Phrase.of("diagnosis.damaged.local", member.name(), folder);
+            return finding.withNext(leader.isPresent() ? orReplace(restore) : restore);
+        }
+        return leader.map(donor -> Phrase.of(advice, member.name(), folder, donor.serverName()))
+                .map(copy -> finding.withNext(orReplace(copy)))
                 .orElse(finding);
+    }
+
+    /// Adds the way out that needs a quorum of the other members.
+    private static Phrase orReplace(Phrase advice) {
+        return Phrase.of("diagnosis.damaged.replace", advice);
     }
 }

@@ -32,6 +32,15 @@ public final class ClusterChecks {
         return MicroCloud.joinObstacle(cluster).map(CLUSTER::obstacle);
     }
 
+    /// Returns whether to point to a replacement: the member does not answer, and neither it nor
+    /// the cluster rules one out.
+    public static boolean offersReplacement(ClusterImage cluster, String name) {
+        return cluster.member(name)
+                        .filter(member -> member.isSilent() && !member.hasManagedCeph())
+                        .isPresent()
+                && obstacle(cluster).isEmpty();
+    }
+
     public static List<JoinCheck> groups(ClusterImage cluster, List<String> groups) {
         return groups.stream()
                 .filter(group -> cluster.group(group).isEmpty())
