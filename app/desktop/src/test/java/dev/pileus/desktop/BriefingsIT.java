@@ -89,6 +89,7 @@ class BriefingsIT {
         window.click("#wizard-next");
         assertReview(window, "certificate", "may be cut off", "#wizard-cancel");
         window.run("member.add");
+        window.click("#join-by-token");
         window.type("#join-name", "m4");
         window.click("#wizard-next");
         window.click("#wizard-next");

@@ -270,7 +270,7 @@ class DatabaseRepairIT {
         window.click("#plan-run");
 
         window.awaitSaid(
-                "The database works again, with the copy of m1. Now remove m2, m3 by force");
+                "The database works again, with the copy of m1. Now replace or remove m2, m3");
         window.photograph("repaired-" + product);
         if (!host.isEmpty()) {
             window.awaitSaid("This connection does not reach m1");
@@ -376,13 +376,10 @@ class DatabaseRepairIT {
         window.dismissNotices();
         window.click("#add-member");
         window.type("#join-name", member);
-        window.click("#wizard-next");
-        window.click("#wizard-next");
-        window.awaitSaid(member + " may join until");
         window.typeNewcomer("unix:" + server.socket(), server);
-        window.click("#wizard-next");
-        window.awaitJoined(member);
-        window.click("#wizard-cancel");
+        window.reviewJoin();
+        window.click("#plan-run");
+        window.awaitNotice(member + " has joined the cluster.");
     }
 
     private static void forget(LiveConsole window, String member) {

@@ -39,7 +39,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -142,11 +141,19 @@ final class LiveConsole extends TestWindow {
                 image -> !image.equals(ClusterImage.nothing()));
     }
 
-    /// Has the wizard that adds a member reach the new server by itself.
+    /// Names the new server in the wizard that adds a member, and stops at its settings.
     void typeNewcomer(String where, PeerMember server) {
-        click("#join-way-here");
-        type("#join-here", where);
-        type("#join-here-address", server.hostAndPort());
+        type("#join-server", where);
+        click("#wizard-next");
+        type("#join-address", server.hostAndPort());
+    }
+
+    /// Leads the wizard that adds a member from its settings to its plan.
+    void reviewJoin() {
+        click("#wizard-next");
+        awaitClickable("#join-check-again");
+        click("#wizard-next");
+        awaitClickable("#plan-cancel");
     }
 
     /// What this console can connect to.
@@ -299,18 +306,6 @@ final class LiveConsole extends TestWindow {
     void awaitNotice() {
         awaitShown("a notice", () -> !notices().isEmpty());
         Desktop.settle();
-    }
-
-    /// Waits until the join wizard reports the new member and can be closed. The member is listed
-    /// before its join ends, and until then the same button only stops the wait.
-    void awaitJoined(String member) {
-        awaitSaid(member + " has joined the cluster.");
-        awaitShown(
-                "the end of the join",
-                () ->
-                        FxThread.ask(() ->
-                                scene().lookup("#wizard-cancel") instanceof Button cancel
-                                        && Set.of("Close", "Cancel").contains(cancel.getText())));
     }
 
     /// Waits until the plan dialog offers another attempt, of its only step or of the rest.

@@ -93,6 +93,7 @@ class MarksIT {
 
     private static void makesAndRevokesAToken(LiveConsole window) {
         window.click("#add-member");
+        window.click("#join-by-token");
         window.type("#join-name", "m8");
         window.click("#wizard-next");
         window.awaitSaid(QUESTION);

@@ -5,11 +5,20 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.ClusterMember;
+import dev.pileus.api.MemberConfigKey;
+import dev.pileus.client.JoinTokenCalls;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.map.MapDump;
+import dev.pileus.model.change.Consent;
+import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.join.ExpectedMember;
+import dev.pileus.model.join.JoinRequest;
+import dev.pileus.model.join.JoinRunner;
+import dev.pileus.model.join.RemoteJoin;
 import dev.pileus.testkit.DefaultRun;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
+import dev.pileus.testkit.PeerMember;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealContainers;
@@ -19,6 +28,7 @@ import dev.pileus.testkit.RealPileus;
 import dev.pileus.testkit.Slow;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import javafx.scene.control.TextField;
 import org.junit.jupiter.api.Test;
@@ -64,6 +74,8 @@ class MembershipIT {
             window.awaitSaid("m1 is a member already.");
             window.type("#join-name", "m9");
             window.type("#join-domain", "rack-b");
+            window.click("#join-by-token");
+            window.awaitSaid("Its own instances lose their records.");
             window.click("#wizard-next");
             window.click("#wizard-next");
             window.awaitSaid("m9 may join until");
@@ -95,15 +107,8 @@ class MembershipIT {
             assertThat(window.shows("#join-preseed .button")).isTrue();
             window.photograph("join-preseed-" + product);
 
-            window.click("#join-way-here");
-            window.type("#join-here", "unix:" + newcomer.socket());
-            cluster.clientAt("m4", "storage", "create", "keep", "dir");
-            window.click("#wizard-next");
-            window.awaitSaid("holds data, which would be lost.");
-            window.photograph("join-data-" + product);
-            cluster.clientAt("m4", "storage", "delete", "keep");
-            window.click("#wizard-next");
-            window.awaitJoined("m4");
+            assertThat(useToken(window, newcomer, List.of())).isEmpty();
+            window.awaitSaid("m4 has joined the cluster.");
             await("m4 is described")
                     .atMost(TIMEOUT)
                     .until(() ->
@@ -179,14 +184,15 @@ class MembershipIT {
         try (var window = new LiveConsole(settings)) {
             window.connect(cluster.socket("m1"), image -> !image.groups().isEmpty());
             window.click("#add-member");
+            window.click("#join-by-token");
             window.type("#join-name", "m5");
             window.click("#wizard-next");
             window.type("#join-key-default-source", "/nowhere/at/all");
             window.click("#wizard-next");
-            window.typeNewcomer("unix:" + newcomer.socket(), newcomer);
-            window.click("#wizard-next");
-            window.awaitSaid("did not join.");
-            // also seen by whoever only has the steps before them
+            window.awaitSaid("m5 may join until");
+            var source =
+                    new MemberConfigKey("storage-pool", "default", "source", "/nowhere/at/all", "");
+            assertThat(useToken(window, newcomer, List.of(source))).isPresent();
             window.awaitSaid("nothing more came: the new server says why");
             window.photograph("join-failed-" + cluster.getClass().getSimpleName());
             window.click("#wizard-extra");
@@ -210,18 +216,20 @@ class MembershipIT {
             window.connect(cluster.socket("m1"), image -> !image.groups().isEmpty());
             window.click("#add-member");
             window.type("#join-name", "m6");
-            window.click("#wizard-next");
-            window.click("#wizard-next");
             window.typeNewcomer("unix:" + newcomer.socket(), newcomer);
+            window.reviewJoin();
             // it takes the request and never answers
             cluster.pause("m6");
-            window.click("#wizard-next");
-            window.awaitSaid("joins the cluster …");
+            window.click("#plan-run");
             cluster.killDaemon("m6");
-            window.awaitSaid("did not join.");
+            window.awaitNotice("has failed");
             window.photograph("join-died-" + cluster.getClass().getSimpleName());
-            window.click("#wizard-extra");
             awaitNothingOf("m6", window);
+
+            // The retry asks the server again, and does not run the old plan.
+            window.tryTheRestAgain();
+            window.awaitSaid("The new server cannot be opened.");
+            assertThat(window.shows("#join-server")).isTrue();
         } finally {
             cluster.dismiss("m6");
         }
@@ -230,32 +238,34 @@ class MembershipIT {
     @Test
     @RealIncus
     void aServerThatTrustsTheConsoleJoinsOnIncus(IncusCluster incus) throws Exception {
-        aServerThatTrustsTheConsoleJoins(incus);
+        aServerThatTrustsTheConsoleJoins(incus, false);
     }
 
     @Test
     @RealPileus
     void aServerThatTrustsTheConsoleJoinsOnPileus(PileusCluster pileus) throws Exception {
-        aServerThatTrustsTheConsoleJoins(pileus);
+        aServerThatTrustsTheConsoleJoins(pileus, true);
     }
 
-    private void aServerThatTrustsTheConsoleJoins(RealCluster cluster) throws Exception {
+    /// @param saved whether the server is named by a saved connection, or else by its trust token
+    private void aServerThatTrustsTheConsoleJoins(RealCluster cluster, boolean saved)
+            throws Exception {
         var newcomer = cluster.startNewcomer("m7");
         try (var window = new LiveConsole(settings)) {
             cluster.clientAt("m7", "config", "set", "core.https_address", newcomer.hostAndPort());
             var added = cluster.clientAt("m7", "config", "trust", "add", "console");
-            window.connect(added.lines().reduce("", (_, line) -> line), "newcomer");
+            var token = added.lines().reduce("", (_, line) -> line);
+            if (saved) {
+                window.connect(token, "newcomer");
+            }
             window.connect(cluster.socket("m1"), image -> image.members().size() == 3);
             window.click("#add-member");
             window.type("#join-name", "m7");
             window.type("#join-domain", "rack-c");
-            window.click("#wizard-next");
-            window.click("#wizard-next");
-            window.typeNewcomer("newcomer", newcomer);
-            window.click("#wizard-next");
-            await("m7 is let in").atMost(TIMEOUT).until(() -> member(cluster, "m7").isPresent());
-            // the servers go on, and the console still gives m7 its place
-            window.click("#wizard-cancel");
+            window.typeNewcomer(saved ? "newcomer" : token, newcomer);
+            window.reviewJoin();
+            window.click("#plan-run");
+            window.awaitNotice("m7 has joined the cluster.");
             window.awaitImage(
                     "m7 in its lane",
                     TIMEOUT,
@@ -290,6 +300,29 @@ class MembershipIT {
             cluster.startDaemon(last);
             cluster.awaitOnline();
         }
+    }
+
+    /// Joins with the token that the window has made, as an administrator on the new server would.
+    private static Optional<RemoteJoin.Problem> useToken(
+            LiveConsole window, PeerMember server, List<MemberConfigKey> keys) {
+        window.awaitImage(
+                "the token",
+                TIMEOUT,
+                image -> JoinTokenCalls.among(image.operations()).size() == 1);
+        var token = JoinTokenCalls.among(window.image().operations()).getFirst();
+        var connection =
+                FxThread.ask(window.console()::current).orElseThrow().context().connection();
+        return new JoinRunner(PlanRunner.of(connection))
+                .join(
+                        new JoinRequest(
+                                "unix:" + server.socket(),
+                                server.hostAndPort(),
+                                token,
+                                keys,
+                                false),
+                        window.image(),
+                        window.services().connector(),
+                        new Consent(true, List.of(), Optional.empty(), false));
     }
 
     private static void awaitNothingOf(String name, LiveConsole window) {

@@ -199,8 +199,9 @@ class SandboxIT {
             window.click("#add-member");
             window.type("#join-name", "extra");
             window.type("#join-domain", "rack-b");
+            window.click("#join-in-sandbox");
             window.click("#wizard-next");
-            window.click("#join-way-sandbox");
+            window.awaitSaid("Start it and join");
             window.photograph("join-sandbox");
             window.click("#wizard-next");
             window.awaitSaid("extra has joined the cluster.");

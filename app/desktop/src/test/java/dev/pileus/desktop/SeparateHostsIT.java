@@ -200,7 +200,7 @@ class SeparateHostsIT {
                 window.click("#plan-acknowledgement");
                 window.click("#plan-run");
                 window.awaitSaid(
-                        "The database works again, with the copy of srv-a. Now remove srv-b, srv-c");
+                        "The database works again, with the copy of srv-a. Now replace or remove srv-b, srv-c");
                 guests.incus("profile", "set", "default", "user.repaired=yes");
                 window.awaitCondition("srv-b", MemberStatus.OFFLINE);
                 window.awaitCondition("srv-c", MemberStatus.OFFLINE);

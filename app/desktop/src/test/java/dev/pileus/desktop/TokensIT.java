@@ -86,6 +86,7 @@ class TokensIT {
         try (var window = new LiveConsole(Desktop.fresh(settings))) {
             window.connect(cluster.socket("m1"), image -> !image.groups().isEmpty());
             window.click("#add-member");
+            window.click("#join-by-token");
             window.type("#join-name", "m7");
             window.click("#wizard-next");
             window.click("#wizard-next");

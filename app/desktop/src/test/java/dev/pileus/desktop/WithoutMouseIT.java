@@ -82,22 +82,17 @@ class WithoutMouseIT {
             typePlus(window);
             window.awaitSaid("What the cluster will call it.");
             robot.write("m7");
+            press(KeyCode.TAB);
+            write(window, "#join-server", "unix:" + newcomer.socket());
             press(KeyCode.ENTER);
             window.awaitSaid("These settings differ from member to member.");
+            write(window, "#join-address", newcomer.hostAndPort());
             press(KeyCode.ENTER);
-            window.awaitSaid("m7 may join until");
-            reach(window, "#join-way-here");
-            press(KeyCode.SPACE);
-            window.awaitClickable("#join-here");
-            write(window, "#join-here", "unix:" + newcomer.socket());
-            // its address is asked for in the next field
-            press(KeyCode.TAB);
-            press(KeyCode.CONTROL, KeyCode.A);
-            robot.write(newcomer.hostAndPort());
-            Desktop.settle();
+            window.awaitClickable("#join-check-again");
             press(KeyCode.ENTER);
-            window.awaitJoined("m7");
-            press(KeyCode.ESCAPE);
+            window.awaitClickable("#plan-run");
+            press(KeyCode.ENTER);
+            window.awaitNotice("m7 has joined the cluster.");
             window.awaitImage("m7", TIMEOUT, image -> image.member("m7").isPresent());
 
             find("m7");

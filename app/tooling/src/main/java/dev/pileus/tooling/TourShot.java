@@ -51,9 +51,6 @@ record TourShot(
                     new TourShot("balance", View.Place.MAP).doing("cluster.balance"),
                     new TourShot("", View.Place.MAP).pressing("#balance-discard"),
                     new TourShot("evacuate", View.Place.MAP).of(MEMBER).doing("member.evacuate"),
-                    new TourShot("add-member", View.Place.MAP)
-                            .doing("member.add")
-                            .typing(Map.of("#join-name", "m4")),
                     new TourShot("remove-member", View.Place.MAP)
                             .of(new Entity.Member("m3"))
                             .doing("member.remove"),

@@ -87,6 +87,13 @@ public final class Actions {
         return right.refusal(entity, cluster.get()).map(Remark::headline);
     }
 
+    /// Returns whether an action is offered for an entity, and not disabled.
+    public boolean isEnabled(String id, Subject entity) {
+        return all.stream()
+                        .anyMatch(action -> action.id().equals(id) && action.offered().test(entity))
+                && hindrance(id, entity).isEmpty();
+    }
+
     /// Returns why an action is disabled; empty if it is enabled or not registered.
     public Optional<Phrase> hindrance(String id, Subject entity) {
         return all.stream()

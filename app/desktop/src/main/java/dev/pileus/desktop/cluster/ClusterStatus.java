@@ -38,6 +38,9 @@ public final class ClusterStatus {
     /// Id of the action that does so for one member.
     public static final String DIAGNOSE_MEMBER = "member.diagnose";
 
+    /// The ID of the action that replaces a dead member.
+    public static final String REPLACE_MEMBER = "member.replace";
+
     /// Id of the action that replaces the cluster certificate.
     public static final String REPLACE_CERTIFICATE = "cluster.certificate";
 

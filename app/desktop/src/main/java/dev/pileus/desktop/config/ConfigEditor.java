@@ -254,10 +254,17 @@ public final class ConfigEditor implements Content {
         /// Parses a configuration from `KEY=VALUE` lines, keeping their order. Skips malformed
         /// lines and those with a blank value.
         public static Map<String, String> read(String text) {
+            var config = readWithEmpty(text);
+            config.values().removeIf(String::isEmpty);
+            return config;
+        }
+
+        /// Works as [#read], and keeps the keys with a blank value.
+        public static Map<String, String> readWithEmpty(String text) {
             var config = new LinkedHashMap<String, String>();
             for (var line : text.lines().toList()) {
                 int equals = line.indexOf('=');
-                if (equals > 0 && !line.substring(equals + 1).isBlank()) {
+                if (equals > 0) {
                     config.put(
                             line.substring(0, equals).strip(), line.substring(equals + 1).strip());
                 }

@@ -10,6 +10,7 @@ import dev.pileus.desktop.cluster.ClusterStatus;
 import dev.pileus.desktop.content.Fact;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.model.internal.join.check.ClusterChecks;
 import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.internal.status.MemberStanding;
 import dev.pileus.model.internal.status.WhatIf;
@@ -119,6 +120,10 @@ final class MemberController {
         showLoad(member);
         Widgets.show(failure, !member.reachability().hasFailed());
         showFailure(member, image);
+        // Replace takes the place of Edit, so that Remove keeps its button.
+        offers.keepInMenu(action ->
+                ClusterChecks.offersReplacement(image, member.name())
+                        && action.id().equals("member.edit"));
         offers.offer(new Entity.Member(member.name()));
         verdicts.take(image);
     }

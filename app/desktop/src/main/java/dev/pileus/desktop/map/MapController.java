@@ -2,7 +2,6 @@ package dev.pileus.desktop.map;
 
 import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.base.Lifetime;
-import dev.pileus.desktop.cluster.ClusterStatus;
 import dev.pileus.desktop.map.MapActions.LaneMode;
 import dev.pileus.desktop.map.MapActions.TrayProgress;
 import dev.pileus.desktop.theme.Icons;
@@ -15,7 +14,6 @@ import dev.pileus.model.join.ExpectedMember;
 import dev.pileus.model.plan.FailureImpact;
 import dev.pileus.model.plan.RaftOverview;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Link;
 import dev.pileus.model.store.UnreadPart.Part;
@@ -120,9 +118,7 @@ public final class MapController {
         this.facts = CardFacts.none(texts);
         this.stage =
                 new MapStage(
-                        () ->
-                                new MemberCard(texts, colours)
-                                        .explaining(this::canExplain, this::explain),
+                        () -> new MemberCard(texts, colours).linking(this::canExplain, menu),
                         member -> new ExpectedCard(member, shown, texts, menu, messages),
                         texts,
                         colours);
@@ -188,10 +184,6 @@ public final class MapController {
 
     private boolean canExplain(CardContent card) {
         return card.presence().diagnosed() || (past.isEmpty() && card.isMissing());
-    }
-
-    private void explain(String member) {
-        menu.run(ClusterStatus.DIAGNOSE_MEMBER, new Entity.Member(member));
     }
 
     /// Adds a node between the toolbar and the lanes.

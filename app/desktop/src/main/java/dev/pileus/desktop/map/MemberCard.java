@@ -1,5 +1,6 @@
 package dev.pileus.desktop.map;
 
+import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.map.TrayCard.StatusDot;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.theme.internal.Widgets;
@@ -8,14 +9,12 @@ import dev.pileus.model.store.MemberImage.MemberLoad;
 import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javafx.css.PseudoClass;
 import javafx.geometry.Point2D;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.MouseEvent;
@@ -55,8 +54,7 @@ final class MemberCard extends Pane {
     private final Label message = Widgets.label("", "member-message");
     private final Label needed = Widgets.label("", "needed");
     private final Label tag = Widgets.label("", "card-tag");
-    private final Button why = Widgets.styled(new Button(), "link", "card-why");
-    private Predicate<CardContent> explainable = _ -> false;
+    private final CardLinks links = new CardLinks();
     private @Nullable CardList list;
     private RowMeasures listing = RowMeasures.NONE;
     private @Nullable Tooltip fullText;
@@ -82,14 +80,13 @@ final class MemberCard extends Pane {
         getChildren()
                 .addAll(
                         status, name, address, badges, dots, processor, memory, condition, message,
-                        groups, needed, tag, why);
+                        groups, needed, tag);
+        getChildren().addAll(links.nodes());
     }
 
-    /// Gives the card a link to the diagnosis of its member, shown while `offered` holds.
-    MemberCard explaining(Predicate<CardContent> offered, Consumer<String> explain) {
-        explainable = offered;
-        why.setFocusTraversable(false);
-        why.setOnAction(_ -> content().map(CardContent::member).ifPresent(explain));
+    /// Gives the card its [CardLinks], shown while `offered` holds.
+    MemberCard linking(Predicate<CardContent> offered, Actions actions) {
+        links.connect(offered, actions);
         return this;
     }
 
@@ -100,7 +97,7 @@ final class MemberCard extends Pane {
     ///   and load; empty outside the Raft view
     /// @param room the rows that the card has room for; used only at full detail
     void show(CardContent newContent, String newDuty, Detail newDetail, RowMeasures room) {
-        why.setVisible(newDetail == Detail.FULL && explainable.test(newContent));
+        links.show(newContent, newDetail, texts.messages());
         var newListing = newDetail == Detail.FULL ? room : RowMeasures.NONE;
         if (newContent.equals(content)
                 && newDuty.equals(duty)
@@ -139,7 +136,7 @@ final class MemberCard extends Pane {
             dots.show(newContent.dots(), full);
         }
         boolean diagnosed = newContent.presence().diagnosed();
-        why.setText(texts.messages().text(diagnosed ? "outage.details" : "outage.why.brief"));
+
         pseudoClassStateChanged(DIAGNOSED, diagnosed);
         boolean calm = newContent.presence().tone() == Tone.OK && duty.isEmpty() && !diagnosed;
         showLoad(newContent.load(), detailed && calm && !isListing());
@@ -331,12 +328,11 @@ final class MemberCard extends Pane {
                 nameHeight);
         address.resizeRelocate(right - addressWidth, 15, addressWidth, address.prefHeight(-1));
         tag.resizeRelocate(right + 6 - tagWidth, tagBelow ? 150 + extraHeight() : 10, tagWidth, 24);
-        // The roles come first; the menu and the inspector lead to the diagnosis too.
-        why.setVisible(why.isVisible() && badges.prefWidth(-1) + why.prefWidth(-1) <= innerWidth());
+        double linksWidth = links.place(right, 52, innerWidth() - badges.prefWidth(-1));
         badges.resizeRelocate(
                 LEFT,
                 compact ? 84 : 42,
-                Math.min(innerWidth() - placeLink(right, 52), badges.prefWidth(-1)),
+                Math.min(innerWidth() - linksWidth, badges.prefWidth(-1)),
                 badges.prefHeight(-1));
         dots.placeDots(LEFT, DOTS_TOP);
         var barWidth = (innerWidth() - 8) / 2;
@@ -379,17 +375,12 @@ final class MemberCard extends Pane {
 
         double width = getPrefWidth() - 2 * left;
         double top = 2 * middle - 2;
-        double beside = width - placeLink(left + width, top + 8);
+        double beside = width - links.place(left + width, top + 8, width / 2);
         double height = condition.prefHeight(beside);
         condition.resizeRelocate(left, top, beside, height);
         double room = Math.max(0, listing.head() - top - height);
         message.resizeRelocate(
                 left, top + height, width, Math.min(room, message.prefHeight(width)));
-    }
-
-    /// Places the link to the diagnosis, and returns the width that it takes.
-    private double placeLink(double right, double middle) {
-        return why.isVisible() ? CardList.place(why, right - why.prefWidth(-1), middle, right) : 0;
     }
 
     private void layoutCondition() {

@@ -132,7 +132,8 @@ public final class BriefingPane {
         return texts;
     }
 
-    private static Node mark(Tone tone) {
+    /// Draws the round sign that begins a line of this colour.
+    public static Node mark(Tone tone) {
         var sign =
                 switch (tone) {
                     case DANGER -> "×";

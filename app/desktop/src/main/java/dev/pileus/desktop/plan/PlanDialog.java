@@ -1,11 +1,15 @@
 package dev.pileus.desktop.plan;
 
 import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.cluster.ClusterStatus;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.Shell;
+import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.desktop.theme.Screens;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.FollowUp;
+import dev.pileus.model.internal.effect.Briefing;
+import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
@@ -92,6 +96,20 @@ final class PlanDialog implements Content, PlanDialogHost {
     @Override
     public void propose(PlanRequest remedy) {
         service.propose(remedy);
+    }
+
+    /// The remedy for the losses of a forced removal is a wizard, since its request needs a server.
+    @Override
+    public Optional<WindowNotice.Choice> remedy(Briefing.Line line) {
+        var actions = shell.actions();
+        if (line.kind().equals(Optional.of(Effect.Kind.DATA_LOST))
+                && actions.isEnabled(ClusterStatus.REPLACE_MEMBER, job.subject())) {
+            return Optional.of(
+                    new WindowNotice.Choice(
+                            Phrase.of("join.do.replace"),
+                            () -> actions.run(ClusterStatus.REPLACE_MEMBER, job.subject())));
+        }
+        return PlanDialogHost.super.remedy(line);
     }
 
     @Override

@@ -278,12 +278,9 @@ final class PlanDialogController {
     }
 
     private List<Button> remedy(Briefing.Line line) {
-        return line.remedy().stream()
+        return host.remedy(line).stream()
                 .map(remedy ->
-                        Widgets.link(
-                                "effect-remedy",
-                                messages.text(remedy.title()),
-                                () -> host.propose(remedy.request())))
+                        Widgets.link("effect-remedy", messages.text(remedy.title()), remedy.run()))
                 .toList();
     }
 

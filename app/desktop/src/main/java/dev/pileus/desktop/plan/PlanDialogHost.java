@@ -1,8 +1,10 @@
 package dev.pileus.desktop.plan;
 
 import dev.pileus.desktop.shell.Content;
+import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.FollowUp;
+import dev.pileus.model.internal.effect.Briefing;
 import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
@@ -25,6 +27,13 @@ interface PlanDialogHost {
 
     /// Replaces the dialog with the plan of a remedy.
     void propose(PlanRequest remedy);
+
+    /// Returns the button that avoids or ends the effects of a line, if there is one.
+    default Optional<WindowNotice.Choice> remedy(Briefing.Line line) {
+        return line.remedy()
+                .map(remedy ->
+                        new WindowNotice.Choice(remedy.title(), () -> propose(remedy.request())));
+    }
 
     /// Closes the dialog, and opens the logs of an instance.
     void showLog(Subject instance);

@@ -57,6 +57,7 @@ public final class PlanService {
     private final Lifetime work = new Lifetime();
 
     private final List<Consumer<PlannedChange>> successListeners = new ArrayList<>();
+    private final List<Consumer<Subject>> endListeners = new ArrayList<>();
     private Runnable idle = () -> {};
     private PlanSaver saver = (_, _, _) -> {};
 
@@ -120,6 +121,11 @@ public final class PlanService {
     /// Reports each change that succeeds while the cluster is shown.
     public void onSuccess(Consumer<PlannedChange> listener) {
         successListeners.add(listener);
+    }
+
+    /// Reports the subject of each change that ends while the cluster is shown, also by a failure.
+    public void onEnd(Consumer<Subject> listener) {
+        endListeners.add(listener);
     }
 
     Tasks tasks() {
@@ -318,6 +324,7 @@ public final class PlanService {
         }
         cluster.addFailed(ResultBriefings.down(result));
         refresh.run();
+        endListeners.forEach(listener -> listener.accept(plan.job().subject()));
         if (result.outcome().isDone()) {
             successListeners.forEach(listener -> listener.accept(plan.run().original()));
         }

@@ -19,9 +19,6 @@ public final class WizardDialog {
     /// How long work may take before [#showWhenNeeded] shows the dialog.
     private static final Duration UNNOTICED = Duration.millis(300);
 
-    /// The step of a wizard that takes place in the plan dialog.
-    private static final Phrase REVIEW = Phrase.of("definitions.review");
-
     private final Shell shell;
     private final WizardWorkflow<?> workflow;
     private final Lifetime lifetime;
@@ -88,11 +85,11 @@ public final class WizardDialog {
 
         @Override
         public Optional<Node> stepsAtReview(Messages messages) {
-            if (!workflow.steps().contains(REVIEW)) {
+            if (!workflow.steps().contains(workflow.reviewStep())) {
                 return Optional.empty();
             }
             var bar = new StepsBar(workflow.steps(), messages);
-            bar.show(REVIEW);
+            bar.show(workflow.reviewStep());
             return Optional.of(bar);
         }
 

@@ -100,6 +100,11 @@ public abstract class WizardWorkflow<P> implements AutoCloseable {
     /// Returns the titles in the steps bar; a step may have several pages.
     protected abstract List<Phrase> steps();
 
+    /// Returns the step that takes place in the plan dialog, if [#steps] has it.
+    protected Phrase reviewStep() {
+        return Phrase.of("definitions.review");
+    }
+
     /// Returns the step that a page belongs to.
     protected abstract Phrase step(P page);
 
@@ -327,12 +332,6 @@ public abstract class WizardWorkflow<P> implements AutoCloseable {
             public Remedy(Phrase title, Runnable run) {
                 this(title, run, false);
             }
-        }
-
-        /// Returns whether the wizard error asks the user to confirm a destructive action rather
-        /// than reporting a failure.
-        public boolean isQuestion() {
-            return remedy.filter(Remedy::loses).isPresent();
         }
 
         public WizardError(Phrase headline, Phrase words, Phrase advice) {

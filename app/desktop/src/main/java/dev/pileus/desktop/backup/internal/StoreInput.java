@@ -29,7 +29,7 @@ import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 
 /// The fields for a folder or restic repository of backups, and the check that it can be used.
-final class StoreInput {
+public final class StoreInput {
     private final Repositories repositories;
     private final Purpose purpose;
     private final ObjectProperty<Boolean> restic = new SimpleObjectProperty<>();
@@ -40,18 +40,18 @@ final class StoreInput {
 
     /// What the store is wanted for. Reading creates none, and a schedule cannot use a typed
     /// password.
-    enum Purpose {
+    public enum Purpose {
         READ,
         WRITE,
         SCHEDULE
     }
 
     /// Runs work in the background, as a wizard does.
-    interface Background {
+    public interface Background {
         void await(Phrase what, Callable<Boolean> work, Consumer<Boolean> done);
     }
 
-    StoreInput(Path configuration, Purpose purpose, String location) {
+    public StoreInput(Path configuration, Purpose purpose, String location) {
         this.repositories = new Repositories(configuration);
         this.purpose = purpose;
         for (var one : Source.values()) {
@@ -60,13 +60,13 @@ final class StoreInput {
         set(location);
     }
 
-    void set(String location) {
+    public void set(String location) {
         restic.set(ResticLocation.matches(location));
         folder.set(restic.get() ? "" : location);
         repository.set(restic.get() ? location.substring(ResticLocation.PREFIX.length()) : "");
     }
 
-    List<Observable> inputs() {
+    public List<Observable> inputs() {
         var inputs = new ArrayList<Observable>(List.of(restic, folder, repository, source));
         inputs.addAll(passwords.values());
         return inputs;
@@ -76,7 +76,7 @@ final class StoreInput {
         return restic;
     }
 
-    boolean isComplete() {
+    public boolean isComplete() {
         return restic.get() ? repository().isPresent() : path().isPresent();
     }
 
@@ -102,7 +102,7 @@ final class StoreInput {
         return Optional.of(new Password(source.get(), value)).filter(_ -> !typed.isEmpty());
     }
 
-    void addTo(Form form) {
+    public void addTo(Form form) {
         var plain =
                 form.part()
                         .folder("backup-folder", folder)
@@ -169,7 +169,7 @@ final class StoreInput {
     /// Opens the store in the background, and offers to create a missing one.
     ///
     /// @param usable receives the store's location
-    void check(Background background, Consumer<WizardError> fail, Consumer<String> usable) {
+    public void check(Background background, Consumer<WizardError> fail, Consumer<String> usable) {
         try {
             open(background, fail, usable);
         } catch (FailedException malformed) {

@@ -2,9 +2,11 @@ package dev.pileus.desktop.members.join;
 
 import dev.pileus.api.JoinToken;
 import dev.pileus.desktop.actions.Action;
+import dev.pileus.desktop.cluster.ClusterStatus;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.connections.Connector;
+import dev.pileus.model.internal.join.check.ClusterChecks;
 import dev.pileus.model.internal.microcloud.MicroCloud;
 import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.join.ExpectedMember;
@@ -16,6 +18,8 @@ import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,12 +29,15 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
-/// The actions that add a member, and that copy, show or revoke a pending join token.
+/// The actions that add or replace a member, and that copy, show or revoke a pending join token.
 public final class JoinActions {
     private final ClusterContext context;
     private final InvitationService service;
     private final Connector connector;
+    private final Path configuration;
+    private final UnfinishedJoins unfinished;
 
     /// Creates the actions without registering them.
     ///
@@ -39,9 +46,11 @@ public final class JoinActions {
         this.context = context;
         this.service = service;
         this.connector = connector;
+        configuration = context.plans().sources().book().directory();
+        unfinished = new UnfinishedJoins(context, configuration);
     }
 
-    /// Registers the actions that add a member and manage join tokens, until the connection ends.
+    /// Registers the actions, until the connection ends.
     public void offer() {
         context.offer(
                 Action.of(
@@ -54,6 +63,16 @@ public final class JoinActions {
                                 _ -> add(emptiestDomain(context.image())))
                         .needs(Right.ADMINISTER)
                         .onCharacter("+"));
+        context.offer(
+                Action.of(
+                                ClusterStatus.REPLACE_MEMBER,
+                                Phrase.of("join.do.replace"),
+                                MaterialDesignS.SWAP_HORIZONTAL,
+                                this::isReplaceable,
+                                member -> replace(member.name()))
+                        .needs(Right.ADMINISTER, _ -> new Entity.Console())
+                        .unless(member -> unfinished.running(member.name())));
+        unfinished.watch();
         context.offer(
                 Action.of(
                                 "expected.copy",
@@ -113,14 +132,47 @@ public final class JoinActions {
             context.shell().tell(Tone.CAUTION, obstacle.get().sentences());
             return;
         }
+        var inputs = MembershipInputs.joining(context.image(), configuration, failureDomain);
+        var ways = new ArrayList<MembershipForms.OtherWay>();
+        if (service.sandbox().isPresent()) {
+            ways.add(
+                    new MembershipForms.OtherWay(
+                            "join-in-sandbox",
+                            Phrase.of("join.other.sandbox"),
+                            () -> invite(inputs.member, JoinInputs.Way.SANDBOX)));
+        }
+        ways.add(
+                new MembershipForms.OtherWay(
+                        "join-by-token",
+                        Phrase.of("join.other.token"),
+                        () -> invite(inputs.member, JoinInputs.Way.ANSWER)));
+        MembershipWorkflow.start(context, inputs, ways);
+    }
+
+    private void invite(JoinInputs inputs, JoinInputs.Way way) {
+        inputs.way.set(way);
         context.open(close ->
                 new JoinWorkflow(
                         context.cluster().image(),
                         service,
                         connector,
                         context.tasks(),
-                        failureDomain,
+                        inputs,
                         close));
+    }
+
+    private boolean isReplaceable(Subject entity) {
+        return entity instanceof Entity.Member(var name)
+                && ClusterChecks.offersReplacement(context.image(), name);
+    }
+
+    private void replace(String member) {
+        var inputs =
+                unfinished
+                        .replacementOf(member)
+                        .orElseGet(() ->
+                                MembershipInputs.replacing(context.image(), configuration, member));
+        MembershipWorkflow.start(context, inputs, List.of());
     }
 
     private void copyToken(Subject entity) {

@@ -1,12 +1,10 @@
 package dev.pileus.desktop.members.join;
 
 import dev.pileus.desktop.wizards.WizardWorkflow.WizardError;
-import dev.pileus.desktop.wizards.WizardWorkflow.WizardError.Remedy;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.join.JoinStep;
 import dev.pileus.model.join.RemoteJoin;
 import dev.pileus.model.text.Phrase;
-import java.util.Optional;
 import java.util.Set;
 
 /// Describes the failures of the join wizard, each with what to do next.
@@ -34,23 +32,14 @@ final class JoinErrors {
 
     /// Returns the error to show when a join that this console ran on the new server failed or
     /// could not be confirmed.
-    ///
-    /// @param clear joins again, erasing the server's data
-    static WizardError of(
-            RemoteJoin.Problem problem, String where, Set<JoinStep> reached, Runnable clear) {
+    static WizardError of(RemoteJoin.Problem problem, String where, Set<JoinStep> reached) {
         if (problem.kind() == RemoteJoin.Problem.Kind.UNCONFIRMED) {
             return new WizardError(
                     Phrase.of("join.here.unknown", where),
                     problem.why(),
                     Phrase.of("join.here.unknown.advice"));
         }
-        if (problem.kind() == RemoteJoin.Problem.Kind.HOLDS_DATA) {
-            return new WizardError(
-                    Phrase.of("join.here.holds", where),
-                    problem.why(),
-                    Phrase.of("join.here.holds.advice"),
-                    Optional.of(new Remedy(Phrase.of("join.here.clear"), clear, true)));
-        }
+
         return new WizardError(
                 Phrase.of("join.here.fail", where),
                 problem.why(),

@@ -1,15 +1,13 @@
 package dev.pileus.desktop.members.join;
 
-import dev.pileus.api.JoinToken;
 import dev.pileus.api.MemberConfigKey;
 import dev.pileus.desktop.wizards.Form;
+import dev.pileus.model.internal.join.check.ClusterChecks;
 import dev.pileus.model.join.ExpectedMember;
 import dev.pileus.model.join.JoinInvitation;
 import dev.pileus.model.join.JoinPlacement;
-import dev.pileus.model.join.JoinRequest;
 import dev.pileus.model.join.MemberSettings;
 import dev.pileus.model.join.NewCluster;
-import dev.pileus.model.join.RemoteJoin;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
@@ -40,14 +38,11 @@ final class JoinInputs {
     /// The address at which the other members reach the new server.
     final StringProperty address = new SimpleStringProperty("");
 
-    /// The socket, connection name or address at which this console reaches the new server.
-    final StringProperty target = new SimpleStringProperty("");
-
     /// How the join is started on the new server.
     enum Way {
         ANSWER,
         PRESEED,
-        HERE,
+
         /// The console starts another server in its local sandbox cluster and makes it join.
         SANDBOX
     }
@@ -69,7 +64,7 @@ final class JoinInputs {
     }
 
     List<Observable> typed() {
-        var all = new ArrayList<Observable>(List.of(name, domain, address, target));
+        var all = new ArrayList<Observable>(List.of(name, domain, address));
         all.addAll(groups.values());
         all.addAll(config.values());
         return all;
@@ -78,12 +73,16 @@ final class JoinInputs {
     /// Restores the values of an earlier invitation.
     void fill(JoinPlacement placement) {
         name.set(placement.name());
-        domain.set(placement.failureDomain());
-        groups.forEach((group, chosen) -> chosen.set(placement.groups().contains(group)));
+        place(placement.failureDomain(), placement.groups());
         config.forEach((key, field) ->
                 placement.settings().stream()
                         .filter(one -> one.isValueOf(key))
                         .forEach(one -> field.set(one.value())));
+    }
+
+    void place(String failureDomain, List<String> chosenGroups) {
+        domain.set(failureDomain);
+        groups.forEach((group, chosen) -> chosen.set(chosenGroups.contains(group)));
     }
 
     /// Returns the name entered for the new member, without surrounding whitespace.
@@ -100,7 +99,13 @@ final class JoinInputs {
         if (!NewCluster.canBeCalled(wanted)) {
             return Optional.of(Phrase.of("join.name.bad"));
         }
-        return image.member(wanted).map(taken -> Phrase.of("join.name.taken", taken.name()));
+        return image.member(wanted)
+                .map(taken ->
+                        Phrase.of(
+                                ClusterChecks.offersReplacement(image, wanted)
+                                        ? "join.name.dead"
+                                        : "join.name.taken",
+                                taken.name()));
     }
 
     boolean describeMember() {
@@ -113,21 +118,8 @@ final class JoinInputs {
                 .noneMatch(key -> key.value().isEmpty() && MemberSettings.isRequired(image, key));
     }
 
-    /// Returns whether the target and address that a join from this console needs are filled in.
-    boolean hasTargetAndAddress() {
-        return !target.get().isBlank() && RemoteJoin.isAddress(address.get().strip());
-    }
-
     JoinInvitation.Request invitation() {
         return new JoinInvitation.Request(server(), domain.get().strip(), chosenGroups(), own());
-    }
-
-    /// Returns the request with which this console makes the new server join through its API.
-    ///
-    /// @param clears whether the user has accepted the loss of the server's existing data
-    JoinRequest join(JoinToken token, boolean clears) {
-        return new JoinRequest(
-                target.get().strip(), address.get().strip(), token, memberConfig(), clears);
     }
 
     List<String> chosenGroups() {

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import javafx.beans.property.BooleanProperty;
 import javafx.collections.FXCollections;
 import javafx.scene.Node;
@@ -59,33 +60,44 @@ final class JoinPages {
     }
 
     private Node member() {
-        var image = workflow.cluster().getValue();
-        return form().section(Phrase.of("join.name"))
-                .text("join-name", workflow.inputs.name, Phrase.of("join.name.prompt"))
+        var form = form();
+        var inputs = workflow.inputs;
+        if (inputs.way.get() != Way.SANDBOX) {
+            form.verdict(
+                    Tone.CAUTION, Phrase.of("join.unchecked"), Phrase.of("join.unchecked.detail"));
+        }
+        addName(form, inputs, workflow::nameFault, this::nameNote);
+        return addPlacement(form, inputs, workflow.cluster().getValue())
+                .note(this::storageNote, inputs.name)
+                .node();
+    }
+
+    /// Adds the field for the member's name, with its fault or else a hint.
+    static void addName(
+            Form form, JoinInputs inputs, Supplier<Optional<Phrase>> fault, Supplier<Note> hint) {
+        form.section(Phrase.of("join.name"))
+                .text("join-name", inputs.name, Phrase.of("join.name.prompt"))
                 .note(
-                        () ->
-                                workflow.nameFault()
-                                        .map(fault -> new Note(Tone.DANGER, fault))
-                                        .orElseGet(this::nameNote),
-                        workflow.inputs.name)
-                .section(Phrase.of("members.field.domain"))
+                        () -> fault.get().map(text -> new Note(Tone.DANGER, text)).orElseGet(hint),
+                        inputs.name);
+    }
+
+    /// Adds the fields for the member's failure domain and groups.
+    static Form addPlacement(Form form, JoinInputs inputs, ClusterImage image) {
+        return form.section(Phrase.of("members.field.domain"))
                 .suggesting(
                         "join-domain",
-                        workflow.inputs.domain,
+                        inputs.domain,
                         FXCollections.observableArrayList(image.failureDomains()))
                 .note(Phrase.of("join.domain.note"))
                 .section(Phrase.of("members.field.groups"))
-                .ticks("join-group", workflow.inputs.groups)
+                .ticks("join-group", inputs.groups)
                 .note(
-                        () -> {
-                            boolean none =
-                                    workflow.inputs.groups.values().stream()
-                                            .noneMatch(BooleanProperty::get);
-                            return none ? Note.danger("members.field.groups.none") : Note.NONE;
-                        },
-                        workflow.inputs.groups.values().toArray(BooleanProperty[]::new))
-                .note(this::storageNote, workflow.inputs.name)
-                .node();
+                        () ->
+                                inputs.chosenGroups().isEmpty()
+                                        ? Note.danger("members.field.groups.none")
+                                        : Note.NONE,
+                        inputs.groups.values().toArray(BooleanProperty[]::new));
     }
 
     private Note storageNote() {
@@ -127,9 +139,8 @@ final class JoinPages {
         var ways =
                 new ArrayList<>(
                         List.of(
-                                way(Way.ANSWER, answer(page)),
-                                way(Way.PRESEED, preseed(page)),
-                                way(Way.HERE, here())));
+                                way(Way.ANSWER, warned(answer(page))),
+                                way(Way.PRESEED, warned(preseed(page)))));
         if (workflow.isSandbox()) {
             ways.add(way(Way.SANDBOX, form().note(Phrase.of("join.sandbox.note"))));
         }
@@ -203,25 +214,14 @@ final class JoinPages {
                 .note(Phrase.of("join.preseed.note", workflow.instructions(page).command()));
     }
 
-    private Form here() {
-        return form().section(Phrase.of("join.here"))
-                .code("join-here", workflow.inputs.target, Phrase.of("join.here.prompt"))
-                .section(Phrase.of("join.address"))
-                .code(
-                        "join-here-address",
-                        workflow.inputs.address,
-                        Phrase.of("join.address.prompt"))
-                .note(Phrase.of("join.here.note"));
+    private static Form warned(Form instructions) {
+        return instructions.note(() -> Note.caution("join.unchecked.brief"));
     }
 
     private Node steps(JoinPage.Join page) {
         var reached = page.progress().reached(workflow.cluster().getValue());
         var now =
-                workflow.state()
-                                .get()
-                                .error()
-                                .filter(error -> !error.isQuestion() && JoinErrors.isOfJoin(error))
-                                .isPresent()
+                workflow.state().get().error().filter(JoinErrors::isOfJoin).isPresent()
                         ? Mark.FAILED
                         : page.progress().isStuck(workflow.cluster().getValue())
                                 ? Mark.DOUBTFUL

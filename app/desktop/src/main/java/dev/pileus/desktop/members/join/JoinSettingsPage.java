@@ -34,12 +34,12 @@ final class JoinSettingsPage {
                         .orElse(Phrase.of("join.settings.reading")));
     }
 
-    private static Phrase title(MemberConfigKey key) {
+    static Phrase title(MemberConfigKey key) {
         var kind = MemberSettings.isOfNetwork(key) ? "join.key.network" : "join.key.pool";
         return Phrase.of(kind, key.key(), key.name());
     }
 
-    private static String id(MemberConfigKey key) {
+    static String id(MemberConfigKey key) {
         return "join-key-" + key.name() + "-" + key.key().replace('.', '-');
     }
 }

@@ -46,7 +46,6 @@ final class JoinTitles {
                     Optional.empty();
             case JoinPage.Join _ ->
                     switch (inputs.way.get()) {
-                        case HERE -> Optional.of(Phrase.of("join.next.here"));
                         case SANDBOX -> Optional.of(Phrase.of("join.next.sandbox"));
                         case ANSWER, PRESEED -> Optional.empty();
                     };

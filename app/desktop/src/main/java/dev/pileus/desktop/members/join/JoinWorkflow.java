@@ -11,9 +11,11 @@ import dev.pileus.model.connections.Connector;
 import dev.pileus.model.join.ExpectedMember;
 import dev.pileus.model.join.JoinInstructions;
 import dev.pileus.model.join.JoinInvitation;
+import dev.pileus.model.join.JoinRequest;
 import dev.pileus.model.join.JoinStep;
 import dev.pileus.model.join.MemberSettings;
 import dev.pileus.model.join.RemoteJoin;
+import dev.pileus.model.sandbox.SandboxProgram;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -25,8 +27,8 @@ import javafx.beans.value.ChangeListener;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 
-/// The wizard that adds a member: asks for its name and settings, issues a join token and follows
-/// the join.
+/// The wizard that adds a member without checks: asks for its name and settings, issues a join
+/// token and follows the join.
 final class JoinWorkflow extends WizardWorkflow<JoinPage> {
     private final ChangeListener<ClusterImage> becoming = (_, _, _) -> updateInvitationState();
     private final ObservableValue<ClusterImage> cluster;
@@ -53,21 +55,20 @@ final class JoinWorkflow extends WizardWorkflow<JoinPage> {
 
     /// Creates the wizard that adds a member, on its first page.
     ///
-    /// @param failureDomain the initial value of the failure domain field
     /// @param leave closes the wizard
     JoinWorkflow(
             ObservableValue<ClusterImage> cluster,
             InvitationService service,
             Connector connector,
             Tasks tasks,
-            String failureDomain,
+            JoinInputs inputs,
             Runnable leave) {
         super(tasks, new JoinPage.Member());
         this.cluster = cluster;
         this.service = service;
         this.connector = connector;
         this.leave = leave;
-        inputs = new JoinInputs(image(), failureDomain);
+        this.inputs = inputs;
         watch(inputs.typed());
         observe(cluster);
         observe(life);
@@ -109,7 +110,7 @@ final class JoinWorkflow extends WizardWorkflow<JoinPage> {
                         service,
                         connector,
                         tasks,
-                        invitation.placement().failureDomain(),
+                        new JoinInputs(cluster.getValue(), ""),
                         leave);
         workflow.inputs.fill(invitation.placement());
         workflow.reopened = true;
@@ -173,10 +174,7 @@ final class JoinWorkflow extends WizardWorkflow<JoinPage> {
         return switch (page) {
             case JoinPage.Member() -> inputs.describeMember() && nameFault().isEmpty();
             case JoinPage.Settings() -> inputs.haveRequiredSettings(image());
-            case JoinPage.Join _ ->
-                    life.get() == Life.OVER
-                            || inputs.way.get() == Way.SANDBOX
-                            || inputs.hasTargetAndAddress();
+            case JoinPage.Join _ -> life.get() == Life.OVER || inputs.way.get() == Way.SANDBOX;
         };
     }
 
@@ -200,8 +198,7 @@ final class JoinWorkflow extends WizardWorkflow<JoinPage> {
             case JoinPage.Member() when !inputs.config.isEmpty() -> askForSettings();
             case JoinPage.Member(), JoinPage.Settings() -> invite(inputs.invitation());
             case JoinPage.Join join when life.get() == Life.OVER -> inviteAgain(join);
-            case JoinPage.Join join when inputs.way.get() == Way.SANDBOX -> joinFromSandbox(join);
-            case JoinPage.Join join -> joinFromHere(join, false);
+            case JoinPage.Join join -> joinFromSandbox(join);
         }
     }
 
@@ -224,14 +221,7 @@ final class JoinWorkflow extends WizardWorkflow<JoinPage> {
     private void joinFromSandbox(JoinPage.Join page) {
         var sandbox = service.sandbox().orElseThrow();
         newAttempt();
-        await(
-                Phrase.of("join.wait.sandbox"),
-                sandbox,
-                started -> {
-                    inputs.target.set(started.socket().toString());
-                    inputs.address.set(started.address());
-                    joinFromHere(page, false);
-                });
+        await(Phrase.of("join.wait.sandbox"), sandbox, started -> join(page, started));
     }
 
     private void inviteAgain(JoinPage.Join page) {
@@ -274,11 +264,15 @@ final class JoinWorkflow extends WizardWorkflow<JoinPage> {
         return JoinErrors.of(page, inputs.server(), failure);
     }
 
-    /// Makes the new server join through its API, in the background.
-    ///
-    /// @param clears whether the user has accepted the loss of the server's existing data
-    private void joinFromHere(JoinPage.Join page, boolean clears) {
-        var wanted = inputs.join(page.invitation().token(), clears);
+    /// Makes the sandbox's new server join through its API, in the background.
+    private void join(JoinPage.Join page, SandboxProgram.Newcomer server) {
+        var wanted =
+                new JoinRequest(
+                        server.socket().toString(),
+                        server.address(),
+                        page.invitation().token(),
+                        inputs.memberConfig(),
+                        false);
         var image = image();
         var consent = consent();
         newAttempt();
@@ -292,7 +286,7 @@ final class JoinWorkflow extends WizardWorkflow<JoinPage> {
 
     private void failJoin(JoinPage.Join page, String target, RemoteJoin.Problem problem) {
         var reached = page.progress().reached(image()).keySet();
-        fail(JoinErrors.of(problem, target, reached, () -> joinFromHere(page, true)));
+        fail(JoinErrors.of(problem, target, reached));
     }
 
     JoinInstructions instructions(JoinPage.Join page) {
