@@ -166,7 +166,7 @@ class CheckedJoinIT {
         assertThat(site.clientAt("m4", "storage list -f csv -c n").lines())
                 .containsExactly("default", "fast");
         assertThat(site.clientAt("m4", "network list -f csv")).doesNotContain("lan", "uplink");
-        assertThat(site.clientAt("m4", "config show")).isEqualTo("config: {}");
+        assertThat(site.clientAt("m4", "config show")).doesNotContain("https_address");
 
         assertThat(site.plan(4, request)).contains("Pool default differs");
         site.clientAt("m4", "storage unset default user.planted");

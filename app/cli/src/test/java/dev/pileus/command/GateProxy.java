@@ -114,7 +114,8 @@ final class GateProxy implements AutoCloseable {
             SocketChannel client, SocketChannel server, ByteArrayOutputStream request) {
         try (Closeable _ = server::shutdownOutput) {
             var bytes = ByteBuffer.allocate(1 << 16);
-            while (client.read(bytes.clear()) >= 0) {
+            // LXD 5.0 accepts no other connection until it has the first eight bytes of this one.
+            for (bytes.limit(8); client.read(bytes) >= 0; bytes.clear()) {
                 request.write(bytes.array(), 0, bytes.position());
                 var text = request.toString(StandardCharsets.ISO_8859_1);
                 if (!gates.stream().allMatch(gate -> gate.admits(text))) {

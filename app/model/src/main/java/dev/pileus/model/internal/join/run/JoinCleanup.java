@@ -8,6 +8,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.join.data.DataReturn;
 import dev.pileus.model.internal.join.server.OwnKeys;
+import dev.pileus.model.internal.join.server.ServerSurvey;
 import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.join.JoinPlacement;
@@ -49,24 +50,45 @@ record JoinCleanup(
             if (run.listed().isPresent()) {
                 return List.of(Phrase.of("joining.cleanup.listed", run.name()));
             }
+            boolean standalone =
+                    run.intent().target().server().isStandalone(there.server().server().get());
+            var unstarted =
+                    standalone && run.intent().hasOwnDatabase()
+                            ? startAgain(there)
+                            : List.<Phrase>of();
             inCluster();
-            if (!run.intent().target().server().isStandalone(there.server().server().get())) {
+            if (!standalone) {
                 return List.of(
                         Phrase.of("joining.check.halfJoined", run.name()),
                         Phrase.of("joining.check.halfJoined.advice"));
             }
             var told = new ArrayList<>(List.of(Phrase.of("joining.cleanup.done")));
             told.addAll(onServer(there.server()));
+            told.addAll(unstarted);
             if (run.intent().hasOwnDatabase()) {
-                run.intent().data().stream()
-                        .filter(DataReturn::starts)
-                        .forEach(data -> there.run(new InstanceReturn.Start(data.item().key())));
                 run.journal().close();
             }
             return told;
         } catch (ClientException | FailedException failure) {
             return List.of(Phrase.of("joining.cleanup.failed", FailedException.wordsOf(failure)));
         }
+    }
+
+    /// Starts what ran, and returns a sentence for each instance that does not start.
+    private List<Phrase> startAgain(StepContext there) {
+        var failures = new ArrayList<Phrase>();
+        for (var data : run.intent().data().stream().filter(DataReturn::starts).toList()) {
+            try {
+                there.run(new InstanceReturn.Start(data.item().key()));
+            } catch (ClientException | FailedException failure) {
+                failures.add(
+                        Phrase.of(
+                                "joining.cleanup.notStarted",
+                                data.item().title(),
+                                FailedException.wordsOf(failure)));
+            }
+        }
+        return failures;
     }
 
     /// Revokes the token, and deletes the server's certificate and its unlisted member record. Does
@@ -128,6 +150,11 @@ record JoinCleanup(
     private void unsetAdded(ServerApi server) {
         var added = new HashMap<>(server.server().get().config());
         added.keySet().removeAll(settings);
+        // A standalone server drops the connection at a change of these, which have no effect on
+        // it.
+        added.keySet()
+                .removeIf(key ->
+                        key.startsWith("cluster.") && !key.equals(ServerSurvey.CLUSTER_ADDRESS));
         added.replaceAll((_, _) -> "");
         server.server().set(added);
     }
