@@ -228,8 +228,9 @@ class MembershipIT {
 
             // The retry asks the server again, and does not run the old plan.
             window.tryTheRestAgain();
-            window.awaitSaid("The new server cannot be opened.");
-            assertThat(window.shows("#join-server")).isTrue();
+            window.awaitSaid("Correct the input, and try again.");
+            assertThat(window.saidIn(".dialog-card"))
+                    .anyMatch(text -> text.startsWith("The new server cannot be opened."));
         } finally {
             cluster.dismiss("m6");
         }
