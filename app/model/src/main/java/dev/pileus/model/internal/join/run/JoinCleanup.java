@@ -65,7 +65,8 @@ record JoinCleanup(
             var told = new ArrayList<>(List.of(Phrase.of("joining.cleanup.done")));
             told.addAll(onServer(there.server()));
             told.addAll(unstarted);
-            if (run.intent().hasOwnDatabase()) {
+            // The journal lets the next attempt start them.
+            if (run.intent().hasOwnDatabase() && unstarted.isEmpty()) {
                 run.journal().close();
             }
             return told;

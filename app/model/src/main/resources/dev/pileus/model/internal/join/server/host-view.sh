@@ -36,6 +36,8 @@ disk_state() {
 path_state() {
     if [ -b "$1" ]; then
         disk_state "$(readlink -f "$1")"
+    elif [ "${1%/*}" = /dev/disk/by-uuid ] && disk=$(blkid -c /dev/null -l -o device -t "UUID=${1##*/}"); then
+        disk_state "$disk" # Without udev, there is no link.
     elif [ ! -e "$1" ]; then
         echo "ABSENT $(stat -fc %T "$(dirname "$1")" 2>/dev/null || echo -)"
     elif [ -d "$1/containers" ] || [ -d "$1/custom" ]; then
