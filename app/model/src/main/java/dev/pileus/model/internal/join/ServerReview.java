@@ -43,6 +43,7 @@ public record ServerReview(
     public List<HostDevices.Disk> disks() {
         return server.devices().orElse(HostDevices.NONE).storage().disks().stream()
                 .filter(disk -> !disk.mounted() && !disk.readOnly())
+                .filter(disk -> server.host().at(disk.path()).content() != HostView.Content.BUSY)
                 .toList();
     }
 
@@ -63,13 +64,15 @@ public record ServerReview(
         ServerReview read(ClusterConnection opened, ClusterImage image) {
             var target = request.target();
             var keys = KeyChoice.of(cluster, defaults(), target.chosen());
-            var paths =
-                    OwnKeys.pools(cluster).stream()
-                            .flatMap(pool ->
-                                    PoolSetup.paths(
-                                            pool, keys.effective().of(Owner.POOL, pool.name()))
-                                            .stream())
-                            .toList();
+            var devices = Reads.attempt(() -> opened.api().server().devices(""));
+            var paths = new ArrayList<String>();
+            devices.orElse(HostDevices.NONE)
+                    .storage()
+                    .disks()
+                    .forEach(disk -> paths.add(disk.path()));
+            for (var pool : OwnKeys.pools(cluster)) {
+                paths.addAll(PoolSetup.paths(pool, keys.effective().of(Owner.POOL, pool.name())));
+            }
             var host =
                     view(
                             opened,
@@ -77,7 +80,7 @@ public record ServerReview(
                             opened.api().firstEndpoint().toString(),
                             AddressChecks.peers(cluster),
                             paths);
-            var server = ServerSurvey.read(opened.api(), image, host);
+            var server = ServerSurvey.read(opened.api(), image, devices, host);
             var checks = new ArrayList<>(identity(opened));
             var address =
                     target.address().isBlank()

@@ -145,7 +145,9 @@ public record PoolChecks(
         }
         var unmountable = mountFailure(pool);
         if (unmountable.isPresent()) {
-            return expectsData(pool) || content != Content.UNKNOWN
+            // Creating a `dir` pool can erase nothing.
+            boolean mayHoldData = pool.driver().equals("dir") ? guarded : expectsData(pool);
+            return mayHoldData || content != Content.UNKNOWN
                     ? refused(pool, "scanFailed", unmountable.get())
                     : created(pool);
         }
@@ -156,21 +158,22 @@ public record PoolChecks(
     /// keep the pool from being created.
     private Optional<String> mountFailure(StoragePool pool) {
         var source = PoolSetup.source(own(pool));
-        if (source.isEmpty() || !capabilities().refusesLeftoverPoolFolders()) {
+        boolean leavesFolder = capabilities().refusesLeftoverPoolFolders();
+        if (source.isEmpty() && leavesFolder) {
             return Optional.empty();
         }
         try {
             var _ =
                     scanner.apply(
                             new NewStoragePool(
-                                    "pileus-probe",
+                                    leavesFolder ? "pileus-probe" : pool.name(),
                                     pool.driver(),
                                     "",
                                     PoolSetup.definition(pool, recoveryKeys(pool)).config()));
             return Optional.empty();
         } catch (ClientException failure) {
             return Optional.of(failure.reason())
-                    .filter(reason -> reason.contains("Failed mounting pool"))
+                    .filter(reason -> !leavesFolder || reason.contains("Failed mounting pool"))
                     .map(reason -> reason.replace("pileus-probe", pool.name()));
         }
     }

@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.join.data;
 
+import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.internal.backup.restore.BackupChoice;
 import dev.pileus.model.internal.backup.restore.BackupLocation;
@@ -11,15 +12,20 @@ import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Remark;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The newest whole archives of a member's instances and volumes in a store of backups.
-public record MemberArchives(BackupChoice choice, String member) {
+///
+/// @param isOwn whether the backups are known to be this cluster's; otherwise a name alone
+///   identifies nothing
+public record MemberArchives(BackupChoice choice, String member, boolean isOwn) {
 
-    /// Reads the store; blocks. Unless the location names a cluster, only backups with this
-    /// cluster's certificate count.
+    /// Reads the store; blocks. Unless the location names a cluster, it takes the backups with this
+    /// cluster's certificate. If there are none, as after a new certificate, it takes those of the
+    /// store's only cluster.
     ///
-    /// @throws dev.pileus.model.change.StepPlan.FailedException if it has no such backup
+    /// @throws FailedException if it has no such backup
     public static MemberArchives read(
             BackupLocation from, String member, Sources sources, ClusterImage image) {
         var cluster =
@@ -27,13 +33,18 @@ public record MemberArchives(BackupChoice choice, String member) {
                         ? image.server().environment().certificateFingerprint()
                         : from.cluster();
         var location = new BackupLocation(from.folder(), from.id(), cluster);
-        return new MemberArchives(
-                BackupChoice.of(
-                        location,
-                        sources.book().directory(),
-                        RestoreSelection.EVERYTHING,
-                        sources.clock()),
-                member);
+        Function<BackupLocation, BackupChoice> read =
+                where ->
+                        BackupChoice.of(
+                                where,
+                                sources.book().directory(),
+                                RestoreSelection.EVERYTHING,
+                                sources.clock());
+        try {
+            return new MemberArchives(read.apply(location), member, true);
+        } catch (FailedException none) {
+            return new MemberArchives(read.apply(from), member, false);
+        }
     }
 
     public Optional<DataReturn.Archive> find(DataItem item) {
@@ -56,7 +67,11 @@ public record MemberArchives(BackupChoice choice, String member) {
     }
 
     private Optional<BackupItem> saved(DataItem item) {
-        return choice.items().stream().filter(saved -> isCopyOf(item, saved, member)).findFirst();
+        boolean hasOrigin = item.identity().filter(known -> !known.origin().isEmpty()).isPresent();
+        return choice.items().stream()
+                .filter(_ -> isOwn || hasOrigin)
+                .filter(saved -> isCopyOf(item, saved, member))
+                .findFirst();
     }
 
     /// Returns whether an archive holds this very item. Where a server tells neither UUID nor

@@ -46,8 +46,8 @@ public record ServerSurvey(
             Pattern.compile("(|\\*|0\\.0\\.0\\.0|\\[::\\]|::)(?::(\\d{1,5}))?");
 
     /// Reads what the image lacks; blocks.
-    public static ServerSurvey read(ServerApi server, ClusterImage image, HostView host) {
-        var devices = Reads.attempt(() -> server.server().devices(""));
+    public static ServerSurvey read(
+            ServerApi server, ClusterImage image, Optional<HostDevices> devices, HostView host) {
         var interfaces = new TreeMap<>(host.interfaces());
         if (interfaces.isEmpty()) {
             devices.ifPresent(
