@@ -49,6 +49,9 @@ final class InstanceTasks implements AutoCloseable {
     /// The interval of the search for data that the database does not know, which lists all pools.
     private static final Duration UNKNOWN_DATA = Duration.ofMinutes(5);
 
+    /// The time for which changes of profiles are collected before the records of instances follow.
+    private static final Duration RECORDS_DELAY = Duration.ofSeconds(10);
+
     /// The maximum number of concurrent reconciliation passes.
     private static final int LOOKS = 8;
 
@@ -147,7 +150,7 @@ final class InstanceTasks implements AutoCloseable {
         changes.add(
                 database.watch(
                         TableListener.of(
-                                Set.of("profiles"), () -> writer.askAfter(POLL_INTERVAL))));
+                                Set.of("profiles"), () -> writer.askAfter(RECORDS_DELAY))));
         writer.ask();
     }
 

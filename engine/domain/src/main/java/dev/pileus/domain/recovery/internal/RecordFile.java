@@ -43,10 +43,26 @@ final class RecordFile {
             DurableFiles.rename(
                     file, Files.createTempDirectory(DurableFiles.directory(file), NAME + "."));
         }
-        if (!Arrays.equals(content(file).orElse(null), text.getBytes(StandardCharsets.UTF_8))) {
+        var bytes = text.getBytes(StandardCharsets.UTF_8);
+        var former = content(file);
+        if (former.isEmpty()) {
             DurableFiles.write(file, text, "rw-------");
+        } else if (!Arrays.equals(former.get(), bytes)) {
+            swap(file, bytes);
         }
         return file;
+    }
+
+    /// Replaces a record without syncing the directory, which would double the time. A power loss
+    /// then leaves the old or the new record.
+    private static void swap(Path file, byte[] bytes) throws IOException {
+        var draft = Files.createTempFile(DurableFiles.directory(file), ".", ".new");
+        try {
+            DurableFiles.sync(Files.write(draft, bytes));
+            DurableFiles.rename(draft, file);
+        } finally {
+            Files.deleteIfExists(draft);
+        }
     }
 
     private static <T> T whileMounted(PoolVolume volume, FileAction<T> action) {

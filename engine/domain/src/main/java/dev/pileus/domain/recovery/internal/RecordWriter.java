@@ -12,7 +12,6 @@ import dev.pileus.domain.instances.Instances;
 import dev.pileus.domain.instances.SnapshotsRepository;
 import dev.pileus.domain.instances.StoredInstance;
 import dev.pileus.domain.storage.PoolDefaults;
-import dev.pileus.domain.storage.PoolFeature;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -46,7 +45,7 @@ public final class RecordWriter {
 
     private record Attempt(String stamp, boolean written) {}
 
-    private record Draft(StoredInstance instance, String text) {}
+    private record Draft(StoredInstance instance, boolean shared, String text) {}
 
     public RecordWriter(
             Database database, ThisMember here, InstanceVolumes volumes, KeyedLocks work) {
@@ -102,7 +101,11 @@ public final class RecordWriter {
     private Optional<Draft> draft(Reader reader, Held held) {
         return Instances.find(reader, held.row())
                 .filter(instance -> instance.whole() && instance.member() == here.id())
-                .map(instance -> new Draft(instance, format(reader, instance)));
+                .map(instance ->
+                        new Draft(
+                                instance,
+                                Instances.hasSharedRoot(reader, instance),
+                                format(reader, instance)));
     }
 
     private static String format(Reader reader, StoredInstance instance) {
@@ -112,7 +115,7 @@ public final class RecordWriter {
     }
 
     private void write(Draft draft) {
-        if (volumes.of(draft.instance()).has(PoolFeature.SHARED)) {
+        if (draft.shared()) {
             // This replica may not know yet that another member has taken the volume over.
             var _ = Instances.resident(database, here.id(), draft.instance().id());
         }
