@@ -14,6 +14,8 @@ import dev.pileus.testkit.RealIncus6;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,27 +31,33 @@ class CheckedJoinIT {
     private String disk;
     private String folder;
 
+    @BeforeEach
+    void startServers() {
+        cluster = IncusCluster.start(ClusterOptions.size(3).inNamespaces().group("gpu", "m1"));
+        site = new JoinSite(cluster, home);
+        site.createPools();
+        site.createNetwork("uplink", "--type macvlan parent=eth0", "--type macvlan");
+        site.createNetwork("lan", "", "ipv4.address=10.77.0.1/24 ipv6.address=none");
+        disk = site.disk("m4");
+        folder = site.folder("m4");
+        cluster.startNewcomer("m4");
+    }
+
+    @AfterEach
+    void stopServers() {
+        cluster.close();
+    }
+
     @Test
     void namesEachFaultBeforeAnyChangeAndThenJoins() throws IOException {
-        try (var started =
-                IncusCluster.start(ClusterOptions.size(3).inNamespaces().group("gpu", "m1"))) {
-            cluster = started;
-            site = new JoinSite(cluster, home);
-            site.createPools();
-            site.createNetwork("uplink", "--type macvlan parent=eth0", "--type macvlan");
-            site.createNetwork("lan", "", "ipv4.address=10.77.0.1/24 ipv6.address=none");
-            disk = site.disk("m4");
-            folder = site.folder("m4");
-            cluster.startNewcomer("m4");
-            try (var server = new GateProxy(home.resolve("server"), cluster.socket("m4"))) {
-                versionAndDriver();
-                disksAndFolders();
-                interfaces();
-                certificate();
-                clockAndRoutes(server);
-                namesAndAddresses();
-                failsLateAndThenJoins(server);
-            }
+        try (var server = new GateProxy(home.resolve("server"), cluster.socket("m4"))) {
+            versionAndDriver();
+            disksAndFolders();
+            interfaces();
+            certificate();
+            clockAndRoutes(server);
+            namesAndAddresses();
+            failsLateAndThenJoins(server);
         }
     }
 

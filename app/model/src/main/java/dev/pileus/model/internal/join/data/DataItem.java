@@ -1,6 +1,7 @@
 package dev.pileus.model.internal.join.data;
 
 import dev.pileus.api.Instance;
+import dev.pileus.api.Project;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.internal.backup.restore.DeviceReferences;
@@ -107,6 +108,26 @@ public record DataItem(
     public boolean isOtherThan(Instance found) {
         var saved = instance == null ? "" : instance.volatileKey("volatile.uuid");
         return !saved.isEmpty() && !List.of("", saved).contains(found.volatileKey("volatile.uuid"));
+    }
+
+    /// Returns whether this is an instance that may attach a volume. Without its record, the
+    /// volume's users tell that, and a profile among them may be its own.
+    public boolean mayAttach(DataItem other) {
+        if (type != Type.INSTANCE || other.type != Type.VOLUME) {
+            return false;
+        }
+        if (instance != null) {
+            return (other.project.equals(project) || other.project.equals(Project.DEFAULT))
+                    && devices()
+                            .anyMatch(disk ->
+                                    disk.pool().equals(other.pool)
+                                            && disk.volume().equals(other.name));
+        }
+        return other.volume != null
+                && other.volume.usedBy().stream()
+                        .anyMatch(url ->
+                                url.startsWith("/1.0/profiles/")
+                                        || InstanceKey.ofUrl(url).equals(Optional.of(key())));
     }
 
     public DataItem withoutRecord() {

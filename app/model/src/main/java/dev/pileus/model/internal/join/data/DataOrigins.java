@@ -1,8 +1,6 @@
 package dev.pileus.model.internal.join.data;
 
-import dev.pileus.model.internal.backup.restore.DeviceReferences;
 import dev.pileus.model.internal.join.data.DataReturn.Origin;
-import dev.pileus.model.internal.join.server.RecoveryScan;
 import dev.pileus.model.store.ClusterImage;
 import java.util.Comparator;
 import java.util.List;
@@ -10,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /// Decides where each instance and volume of a member comes back from.
 ///
@@ -32,8 +29,8 @@ public record DataOrigins(
         var lost =
                 placed.stream()
                         .filter(data -> data.origin() == Origin.NOWHERE)
-                        .map(data -> data.item().id())
-                        .collect(Collectors.toSet());
+                        .map(DataReturn::item)
+                        .toList();
         return placed.stream()
                 .map(data ->
                         new DataReturn(
@@ -63,17 +60,9 @@ public record DataOrigins(
                 false);
     }
 
-    private boolean starts(DataItem item, Set<String> lost) {
-        var home = cluster.definitions().home(item.project(), "features.storage.volumes");
+    private static boolean starts(DataItem item, List<DataItem> lost) {
         return item.power() == DataItem.Power.RUNNING
-                && !lost.contains(item.id())
-                && item.devices()
-                        .filter(DeviceReferences::needsVolume)
-                        .map(disk ->
-                                DataItem.of(
-                                                new RecoveryScan.Volume(
-                                                        "volume", home, disk.pool(), disk.volume()))
-                                        .id())
-                        .noneMatch(lost::contains);
+                && !lost.contains(item)
+                && lost.stream().noneMatch(item::mayAttach);
     }
 }

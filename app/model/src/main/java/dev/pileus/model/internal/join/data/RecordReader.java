@@ -181,20 +181,20 @@ public final class RecordReader {
                                 snapshots.getOrDefault(
                                         List.of(volume.project(), pool, volume.name()), List.of()),
                                 null,
-                                isBucket ? null : withoutUsers(volume)));
+                                isBucket ? null : withSortedUsers(volume)));
             }
         }
         return items;
     }
 
     /// Servers list the users in any order, so two readings would differ.
-    private static StorageVolume withoutUsers(StorageVolume volume) {
+    private static StorageVolume withSortedUsers(StorageVolume volume) {
         return new StorageVolume(
                 volume.config(),
                 volume.description(),
                 volume.name(),
                 volume.type(),
-                List.of(),
+                volume.usedBy().stream().sorted().toList(),
                 volume.location(),
                 volume.contentType(),
                 volume.project(),

@@ -51,9 +51,7 @@ public record JoinIntent(
 
     /// Returns whether an item is a volume that an instance on the disks may attach.
     public boolean isNeededByDisks(DataItem item) {
-        return item.type() == DataItem.Type.VOLUME
-                && mayAttach(disk ->
-                        disk.pool().equals(item.pool()) && disk.volume().equals(item.name()));
+        return from(Origin.DISK).stream().anyMatch(user -> user.mayAttach(item));
     }
 
     /// Returns whether an instance on the disks has such a disk device, or devices that are

@@ -6,10 +6,8 @@ import dev.pileus.api.MemberUpdate;
 import dev.pileus.api.Profile;
 import dev.pileus.api.Profile.NewProfile;
 import dev.pileus.api.Project;
-import dev.pileus.api.StoragePool.NewStoragePool;
 import dev.pileus.base.internal.Retry;
 import dev.pileus.client.ClientException;
-import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
@@ -145,7 +143,8 @@ public final class MembershipTasks {
                             .distinct()
                             .map(RecoveryScan::known)
                             .toList();
-            run.onMember(member -> importAll(context.withServer(member), pools));
+            standIns().forEach(volume -> new ItemSettings(volume, run.name()).createEmpty(context));
+            run.onMember(member -> RecoveryScan.importAll(member, pools));
             settings().forEach(item -> item.restore(context));
             run.reach(Stage.RECOVERED);
         }
@@ -155,21 +154,17 @@ public final class MembershipTasks {
             return settings().map(ItemSettings::expected).toList();
         }
 
-        /// Older servers import nothing while one instance attaches a volume that does not exist.
-        private void importAll(StepContext member, List<NewStoragePool> pools) {
-            var lost =
-                    run.intent().from(Origin.NOWHERE).stream()
-                            .filter(run.intent()::isNeededByDisks)
+        /// Returns the lost volumes that must exist for the import. The older servers, which do not
+        /// describe a dead member's instances, fail at one, and LXD 5.0 then cannot repeat the
+        /// import.
+        private Stream<DataItem> standIns() {
+            var undescribed =
+                    run.intent().from(Origin.DISK).stream()
+                            .filter(item -> item.instance() == null)
                             .toList();
-            try {
-                RecoveryScan.importAll(member.server(), pools);
-            } catch (ClientException refused) {
-                if (lost.isEmpty() || !(refused.failure() instanceof Failure.Refused)) {
-                    throw refused;
-                }
-                lost.forEach(volume -> new ItemSettings(volume, run.name()).createEmpty(member));
-                RecoveryScan.importAll(member.server(), pools);
-            }
+            return run.intent().from(Origin.NOWHERE).stream()
+                    .filter(volume ->
+                            undescribed.stream().anyMatch(user -> user.mayAttach(volume)));
         }
 
         private Stream<ItemSettings> settings() {

@@ -91,7 +91,10 @@ public record PoolAdoption(JoinRun run, List<NewStoragePool> created) implements
                             .value()
                             .config()
                             .getOrDefault(OwnKeys.SOURCE, "");
-            if (stored.startsWith("/") && !wanted.isEmpty() && !stored.equals(wanted)) {
+            if (new InternalCapabilities(run.cluster().server()).recoversRecordedSource()
+                    && stored.startsWith("/")
+                    && !wanted.isEmpty()
+                    && !stored.equals(wanted)) {
                 throw new FailedException(
                         Phrase.of("joining.run.otherSource", pool.name(), stored, wanted));
             }
