@@ -96,6 +96,7 @@ class StepRulesTest {
         return mayNeedContext
                 && access.getName().equals("run")
                 && access.getTarget() instanceof CodeUnitAccessTarget method
+                && !method.getRawParameterTypes().isEmpty()
                 && method.getRawParameterTypes().getFirst().isEquivalentTo(ServerApi.class);
     }
 }

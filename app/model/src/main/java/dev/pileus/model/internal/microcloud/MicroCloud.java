@@ -4,6 +4,7 @@ import dev.pileus.api.Product;
 import dev.pileus.base.internal.ShellWords;
 import dev.pileus.model.internal.effect.Affected;
 import dev.pileus.model.internal.effect.Effect;
+import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -24,7 +25,8 @@ public final class MicroCloud {
     /// the setting from a migration or a restore.
     public static boolean manages(ClusterImage image) {
         var server = image.server();
-        return server.product() == Product.LXD && !server.config().getOrDefault(KEY, "").isEmpty();
+        return InternalCapabilities.runsUnderMicroCloud(server.product())
+                && !server.config().getOrDefault(KEY, "").isEmpty();
     }
 
     /// Returns why no server may join through the console; empty unless this is a MicroCloud.
@@ -70,6 +72,8 @@ public final class MicroCloud {
             return List.of(effect.withGrounds(List.of(Remark.caution("microcloud.separate"))));
         }
         boolean unknown = !image.isRead() || image.isRestricted();
-        return product == Product.LXD && unknown ? List.of(effect.certainIf(false)) : List.of();
+        return InternalCapabilities.runsUnderMicroCloud(product) && unknown
+                ? List.of(effect.certainIf(false))
+                : List.of();
     }
 }

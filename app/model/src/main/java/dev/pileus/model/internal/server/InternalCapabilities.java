@@ -34,6 +34,16 @@ public record InternalCapabilities(Server server) {
         return !server.has("storage_source_recover");
     }
 
+    /// Returns the number of API extensions, which must be equal on all members.
+    public int extensionCount() {
+        return server.apiExtensions().size();
+    }
+
+    /// Returns whether MicroCloud can manage servers of a product.
+    public static boolean runsUnderMicroCloud(Product product) {
+        return product == Product.LXD;
+    }
+
     /// Returns whether a failed join can leave a member that is not listed.
     public boolean hidesPendingMembers() {
         return server.product() == Product.INCUS;

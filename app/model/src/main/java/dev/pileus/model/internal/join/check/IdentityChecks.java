@@ -3,6 +3,7 @@ package dev.pileus.model.internal.join.check;
 import dev.pileus.api.Server;
 import dev.pileus.model.internal.join.check.JoinCheck.Topic;
 import dev.pileus.model.internal.join.server.JoiningServer;
+import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.join.NewCluster;
 import dev.pileus.model.store.ClusterImage;
 import java.time.Duration;
@@ -55,12 +56,10 @@ public record IdentityChecks(ClusterImage cluster, Server server, String name, b
             if (!title(other).equals(title(server))) {
                 return compared.obstacle("version", title(server), member.getKey(), title(other));
             }
-            if (other.apiExtensions().size() != server.apiExtensions().size()) {
-                return compared.obstacle(
-                        "extensions",
-                        server.apiExtensions().size(),
-                        member.getKey(),
-                        other.apiExtensions().size());
+            int own = new InternalCapabilities(server).extensionCount();
+            int expected = new InternalCapabilities(other).extensionCount();
+            if (own != expected) {
+                return compared.obstacle("extensions", own, member.getKey(), expected);
             }
         }
         var unasked =
