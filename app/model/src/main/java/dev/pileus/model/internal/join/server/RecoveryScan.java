@@ -81,7 +81,8 @@ public record RecoveryScan(List<Volume> volumes, List<Dependency> missing) {
             var _ = of(server, List.of());
             return true;
         } catch (ClientException failure) {
-            if (failure.failure() instanceof Failure.Refused) {
+            if (failure.failure() instanceof Failure.Refused
+                    || failure.failure() instanceof Failure.NotTrusted) {
                 return false;
             }
             throw failure;
