@@ -32,6 +32,9 @@ final class CardFacts {
     /// The most points of the processor's curve; the latest are drawn.
     private static final int POINTS = 60;
 
+    /// With fewer points the load is a bar, since their curve would be a straight line.
+    private static final int FEWEST_POINTS = 5;
+
     private final ClusterImage image;
     private final DrawnMoves moves;
     private final Optional<OutageMap> outage;
@@ -263,7 +266,7 @@ final class CardFacts {
                 messages.text("map.processor.of", load.get().load().orElseThrow(), processors),
                 demand,
                 demand,
-                curve.size() < 2 ? List.of(demand, demand) : curve);
+                curve.size() < FEWEST_POINTS ? List.of() : curve);
     }
 
     private Gauge.Reading memory(CardContent card, MemberMemory figure) {

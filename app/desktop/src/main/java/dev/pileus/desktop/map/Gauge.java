@@ -10,6 +10,7 @@ import java.util.List;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
+import javafx.scene.shape.Polygon;
 import javafx.scene.shape.Polyline;
 
 /// A line of a member's card with a label, a curve or a bar, and a figure.
@@ -17,12 +18,14 @@ final class Gauge extends Pane {
     private static final double LABEL_WIDTH = 64;
     private static final double FIGURE_WIDTH = 128;
     private static final double BAR_HEIGHT = 10;
+    private static final double CURVE_HEIGHT = 18;
 
     private final Label label;
     private final Label figure = Widgets.label("", "gauge-figure");
     private final Region track = Widgets.styled(new Region(), "load-track");
     private final Region changing = Widgets.styled(new Region(), "load-fill", "changing");
     private final Region fill = Widgets.styled(new Region(), "load-fill");
+    private final Polygon area = Widgets.styled(new Polygon(), "gauge-area");
     private final Polyline curve = Widgets.styled(new Polyline(), "gauge-curve");
     private Reading reading = new Reading("", -1, -1, List.of());
 
@@ -40,7 +43,8 @@ final class Gauge extends Pane {
         label = Widgets.label(title, "gauge-label");
         getStyleClass().add("gauge");
         curve.setManaged(false);
-        getChildren().addAll(label, track, changing, fill, curve, figure);
+        area.setManaged(false);
+        getChildren().addAll(label, track, changing, fill, area, curve, figure);
         figure.setOnMouseEntered(_ -> installTooltip());
     }
 
@@ -84,12 +88,17 @@ final class Gauge extends Pane {
         bar(fill, Math.min(reading.share(), reading.after()), length);
         var shares = reading.curve();
         double top = shares.isEmpty() ? 1 : Math.max(1, Collections.max(shares));
+        double base = middle + CURVE_HEIGHT / 2;
         var points = new ArrayList<Double>();
         for (int i = 0; i < shares.size(); i++) {
             points.add(LABEL_WIDTH + length * i / (shares.size() - 1));
-            points.add(getHeight() - 3 - (getHeight() - 6) * shares.get(i) / top);
+            points.add(base - CURVE_HEIGHT * shares.get(i) / top);
         }
         curve.getPoints().setAll(points);
+        if (!points.isEmpty()) {
+            points.addAll(List.of(LABEL_WIDTH + length, base, LABEL_WIDTH, base));
+        }
+        area.getPoints().setAll(points);
     }
 
     private void bar(Region part, double share, double length) {

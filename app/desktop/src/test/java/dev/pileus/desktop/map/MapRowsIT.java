@@ -229,6 +229,15 @@ class MapRowsIT {
         assertThat(window.bounds("#card-node1")).isEqualTo(before);
     }
 
+    @Test
+    void aLoadWithoutHistoryIsABar() {
+        window.show(MapSamples.loaded(PlacementSamples.of(3), "node2", 9));
+        window.photograph("map-rows-first-load");
+
+        assertThat(window.shows("#card-node2 .gauge.tone-danger .load-track")).isTrue();
+        assertThat(window.bounds("#card-node1 .gauge-area").getHeight()).isGreaterThan(10);
+    }
+
     private void press(KeyCode key, boolean shift) {
         var event = new KeyEvent(KeyEvent.KEY_PRESSED, "", "", key, shift, false, false, false);
         Desktop.act(() -> Event.fireEvent(window.scene().getRoot(), event));
