@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.geometry.Point2D;
 import javafx.scene.control.Label;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
@@ -94,18 +93,6 @@ final class CardList extends Pane {
             y += listing.pitch();
         }
         place(footnote, rows.isEmpty() ? INSET : INSET + 20, y + listing.pitch() / 2, inner);
-    }
-
-    /// Places the chips of a row that fit whole, and returns the width that they take.
-    static double placeWhole(HBox chips, double x, double middle, double mostWidth) {
-        double taken = 0;
-        for (var chip : chips.getChildren()) {
-            double width = Math.ceil(chip.prefWidth(-1));
-            Widgets.show(chip, taken + width <= mostWidth);
-            taken += chip.isVisible() ? width + chips.getSpacing() : 0;
-        }
-        place(chips, x, middle, taken);
-        return taken;
     }
 
     /// Places a part at its preferred size, centred on a line, and returns its width.

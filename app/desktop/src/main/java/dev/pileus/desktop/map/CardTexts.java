@@ -141,6 +141,18 @@ final class CardTexts {
                 : badge(badge);
     }
 
+    /// Returns a member's roles as chips.
+    ///
+    /// @param signs whether a database role shows only its symbol
+    List<ChipRow.Chip> roles(CardContent card, boolean signs) {
+        var chips = new ArrayList<ChipRow.Chip>();
+        for (var badge : card.badges()) {
+            var text = signs && !sign(badge).isEmpty() ? sign(badge) : badge(card, badge);
+            chips.add(badge.chip(text, card.isDoubtfulLeader()));
+        }
+        return chips;
+    }
+
     /// Returns a member's status text and, if it does not answer, since when.
     String condition(CardContent card) {
         var name = messages.text(card.presence().name());
@@ -239,6 +251,9 @@ final class CardTexts {
                         roles,
                         card.dots().size(),
                         card.home());
+        if (!card.groups().isEmpty()) {
+            text += " " + messages.text("map.accessibleGroups", String.join(", ", card.groups()));
+        }
         return card.needed() ? text + " " + needed() : text;
     }
 

@@ -7,6 +7,7 @@ import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage.MemberLoad;
 import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -14,13 +15,10 @@ import java.util.stream.Stream;
 import javafx.css.PseudoClass;
 import javafx.geometry.Point2D;
 import javafx.scene.AccessibleRole;
-import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.MouseEvent;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
-import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 
 /// The card of a member on the cluster map. Cards are pooled: [#show] assigns new content to a
@@ -45,13 +43,12 @@ final class MemberCard extends Pane {
     private final StatusDot status = new StatusDot();
     private final Label name = Widgets.label("", "member-name");
     private final Label address = Widgets.label("", "member-address");
-    private final HBox badges = row();
-    private final HBox groups = row();
+    private final ChipRow badges = new ChipRow();
+    private final ChipRow groups = new ChipRow();
     private final InstanceDots dots;
     private final LoadBar processor = new LoadBar();
     private final LoadBar memory = new LoadBar();
-    private final Label condition = Widgets.label("", "member-condition");
-    private final Label message = Widgets.label("", "member-message");
+    private final CardCondition condition = new CardCondition();
     private final Label needed = Widgets.label("", "needed");
     private final Label tag = Widgets.label("", "card-tag");
     private final CardLinks links = new CardLinks();
@@ -74,13 +71,13 @@ final class MemberCard extends Pane {
         setMinSize(USE_PREF_SIZE, USE_PREF_SIZE);
         setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
         needed.setText(texts.neededTag());
-        condition.setWrapText(true);
-        message.setWrapText(true);
+
         addEventHandler(MouseEvent.MOUSE_ENTERED, _ -> installTooltips());
         getChildren()
                 .addAll(
-                        status, name, address, badges, dots, processor, memory, condition, message,
-                        groups, needed, tag);
+                        status, name, address, badges, dots, processor, memory, groups, needed,
+                        tag);
+        getChildren().addAll(condition.nodes());
         getChildren().addAll(links.nodes());
     }
 
@@ -119,18 +116,6 @@ final class MemberCard extends Pane {
         status.show(newContent.presence().tone());
         name.setText(newContent.member());
         address.setText(duty.isEmpty() ? newContent.address() : newContent.home());
-        badges.getChildren()
-                .setAll(
-                        newContent.badges().stream()
-                                .limit(detail == Detail.MEDIUM ? 1 : Long.MAX_VALUE)
-                                .map(badge -> badgeNode(newContent, badge))
-                                .toList());
-        groups.getChildren()
-                .setAll(
-                        newContent.groups().stream()
-                                .filter(group -> !group.isEmpty())
-                                .map(MemberCard::chip)
-                                .toList());
         dots.setVisible(detailed && duty.isEmpty() && !isListing());
         if (dots.isVisible()) {
             dots.show(newContent.dots(), full);
@@ -140,8 +125,9 @@ final class MemberCard extends Pane {
         pseudoClassStateChanged(DIAGNOSED, diagnosed);
         boolean calm = newContent.presence().tone() == Tone.OK && duty.isEmpty() && !diagnosed;
         showLoad(newContent.load(), detailed && calm && !isListing());
-        showCondition(newContent, detailed && !calm);
-        groups.setVisible(full && (calm || isListing() || message.getText().isEmpty()));
+        condition.show(newContent, duty, texts);
+        condition.setVisible(detailed && !calm, full || !duty.isEmpty());
+        showChips(newContent);
         pseudoClassStateChanged(LISTING, isListing());
         pseudoClassStateChanged(COMPACT, detail == Detail.COMPACT);
         pseudoClassStateChanged(MEDIUM, detail == Detail.MEDIUM);
@@ -198,12 +184,18 @@ final class MemberCard extends Pane {
         memory.show(texts.memory(), load.map(MemberLoad::memoryShare).orElse(0.0));
     }
 
-    private void showCondition(CardContent shown, boolean telling) {
-        condition.setVisible(telling);
-        message.setVisible(telling && (detail == Detail.FULL || !duty.isEmpty()));
-        condition.setText(duty.isEmpty() ? texts.condition(shown) : texts.answering(shown));
-        ToneStyle.paint(condition, shown.presence().tone());
-        message.setText(duty.isEmpty() ? texts.message(shown) : duty);
+    /// Shows the groups in the bottom row if the card has one to spare, otherwise after the roles.
+    private void showChips(CardContent shown) {
+        boolean full = detail == Detail.FULL;
+        var chips = new ArrayList<>(texts.roles(shown, detail == Detail.COMPACT));
+        var memberships = ChipRow.Chip.groups(shown, !full);
+        groups.setVisible(full && !isListing() && !condition.hasMessage());
+        if (groups.isVisible()) {
+            groups.show(memberships, memberships.size());
+        } else {
+            chips.addAll(memberships);
+        }
+        badges.show(chips, full ? chips.size() : 1);
     }
 
     /// Installs the tooltips on first hover, since each is a window with its own scene.
@@ -214,9 +206,9 @@ final class MemberCard extends Pane {
         needed.setTooltip(new Tooltip(texts.needed()));
         fullText = Widgets.tooltip("");
         fullText.textProperty().bind(accessibleTextProperty());
-        Tooltip.install(status, fullText);
-        Tooltip.install(name, fullText);
-        Tooltip.install(message, fullText);
+        for (var part : List.of(status, name, badges, groups, condition.nodes().getLast())) {
+            Tooltip.install(part, fullText);
+        }
     }
 
     void repaint() {
@@ -328,7 +320,7 @@ final class MemberCard extends Pane {
                 nameHeight);
         address.resizeRelocate(right - addressWidth, 15, addressWidth, address.prefHeight(-1));
         tag.resizeRelocate(right + 6 - tagWidth, tagBelow ? 150 + extraHeight() : 10, tagWidth, 24);
-        double linksWidth = links.place(right, 52, innerWidth() - badges.prefWidth(-1));
+        double linksWidth = links.place(right, 52, innerWidth() - badges.widthFor(1));
         badges.resizeRelocate(
                 LEFT,
                 compact ? 84 : 42,
@@ -349,8 +341,8 @@ final class MemberCard extends Pane {
         groups.resizeRelocate(LEFT, BOTTOM_ROW + extraHeight(), innerWidth() - neededWidth, 20);
     }
 
-    /// Lays out the heading of a card with rows in one line. What does not fit is left out: first
-    /// groups, then the address, then further roles.
+    /// Lays out the heading of a card with rows in one line. The address is shown only if all roles
+    /// and groups fit before it.
     private void layoutHeading() {
         double left = CardList.INSET;
         double right = getPrefWidth() - left;
@@ -364,23 +356,17 @@ final class MemberCard extends Pane {
             }
         }
         double x = left + 18;
-        double role =
-                badges.getChildren().stream().limit(1).mapToDouble(one -> one.prefWidth(-1)).sum();
+        double role = badges.widthFor(1);
         x += CardList.place(name, x, middle, Math.max((right - x) / 2, right - x - role - 12)) + 10;
-        x += CardList.placeWhole(badges, x, middle, right - x);
+        x += CardList.place(badges, x, middle, right - x) + 6;
         double addressLeft = right - address.prefWidth(-1);
         address.setVisible(!tag.isVisible() && x <= addressLeft);
         CardList.place(address, addressLeft, middle, right - addressLeft);
-        CardList.placeWhole(groups, x, middle, (address.isVisible() ? addressLeft - 6 : right) - x);
 
         double width = getPrefWidth() - 2 * left;
         double top = 2 * middle - 2;
         double beside = width - links.place(left + width, top + 8, width / 2);
-        double height = condition.prefHeight(beside);
-        condition.resizeRelocate(left, top, beside, height);
-        double room = Math.max(0, listing.head() - top - height);
-        message.resizeRelocate(
-                left, top + height, width, Math.min(room, message.prefHeight(width)));
+        condition.place(left, top, beside, width, listing.head());
     }
 
     private void layoutCondition() {
@@ -388,32 +374,13 @@ final class MemberCard extends Pane {
             return;
         }
 
-        var height = condition.prefHeight(innerWidth());
+        var height = condition.headlineHeight(innerWidth());
         // A condition of two lines grows upwards, or the bottom row would hide its end.
         double top =
                 duty.isEmpty()
                         ? Math.min(DOTS_TOP + DOTS_HEIGHT, BOTTOM_ROW - height) + extraHeight()
                         : DOTS_TOP;
         var bottom = needed.isVisible() ? BOTTOM_ROW + extraHeight() : getPrefHeight() - 6;
-        condition.resizeRelocate(LEFT, top, innerWidth(), height);
-        var room = Math.max(0, bottom - top - height);
-        message.resizeRelocate(
-                LEFT, top + height, innerWidth(), Math.min(room, message.prefHeight(innerWidth())));
-    }
-
-    private Node badgeNode(CardContent card, RoleBadge badge) {
-        var sign = texts.sign(badge);
-        boolean inWords = detail != Detail.COMPACT || sign.isEmpty();
-        return badge.label(inWords ? texts.badge(card, badge) : sign, card.isDoubtfulLeader());
-    }
-
-    private static Node chip(String group) {
-        return Widgets.label(group, "chip");
-    }
-
-    private static HBox row() {
-        var row = new HBox(6);
-        row.setMinHeight(Region.USE_PREF_SIZE);
-        return row;
+        condition.place(LEFT, top, innerWidth(), innerWidth(), bottom);
     }
 }

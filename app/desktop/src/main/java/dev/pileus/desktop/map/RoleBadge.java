@@ -2,12 +2,10 @@ package dev.pileus.desktop.map;
 
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberRole;
-import dev.pileus.desktop.theme.internal.Widgets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import javafx.scene.control.Label;
 
 /// A member's role as a badge on its card in the cluster map.
 ///
@@ -30,16 +28,13 @@ record RoleBadge(Kind kind, String role) {
         return kind == Kind.LEADER ? List.of(role, "voter") : List.of(role);
     }
 
-    /// Creates the badge's node.
+    /// Returns the badge as a chip.
     ///
     /// @param doubtfulLeader whether a leader's badge loses its colour
-    Label label(String text, boolean doubtfulLeader) {
-        var label = Widgets.label(text, "badge");
-        if (kind != Kind.LEADER || !doubtfulLeader) {
-            label.getStyleClass().add("badge-" + kind.name().toLowerCase(Locale.ROOT));
-        }
-        label.setUserData(this);
-        return label;
+    ChipRow.Chip chip(String text, boolean doubtfulLeader) {
+        var colour = "badge-" + kind.name().toLowerCase(Locale.ROOT);
+        boolean plain = kind == Kind.LEADER && doubtfulLeader;
+        return new ChipRow.Chip(text, plain ? List.of("badge") : List.of("badge", colour));
     }
 
     /// Returns a member's badges, the database role first. The leader gets no voter badge, since it

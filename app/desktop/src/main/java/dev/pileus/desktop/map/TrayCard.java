@@ -4,12 +4,14 @@ import dev.pileus.desktop.map.MapActions.TrayProgress;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
 import java.util.Optional;
 import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
 import javafx.scene.AccessibleRole;
 import javafx.scene.control.Label;
 import javafx.scene.control.ProgressBar;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
@@ -30,7 +32,7 @@ final class TrayCard extends VBox {
     private final Label home = Widgets.label("", "chip");
     private final Label state = Widgets.label("", "tray-state");
     private final Label needed;
-    private final HBox badges = new HBox(4);
+    private final ChipRow badges = new ChipRow();
     private final InstanceDots dots;
     private final HBox dotsRow = new HBox();
     private final ProgressBar progress = new ProgressBar();
@@ -46,6 +48,15 @@ final class TrayCard extends VBox {
         setMinWidth(USE_PREF_SIZE);
         setMaxWidth(USE_PREF_SIZE);
         progress.setMaxWidth(Double.MAX_VALUE);
+        badges.setMinWidth(
+                USE_PREF_SIZE); // Creates the tooltip on first hover, since it is a window with its
+        // own scene.
+        setOnMouseEntered(_ -> {
+            var tooltip = Widgets.tooltip("");
+            tooltip.textProperty().bind(accessibleTextProperty());
+            Tooltip.install(badges, tooltip);
+            setOnMouseEntered(null);
+        });
         var space = Widgets.gap();
         var heading = Widgets.row(8, dot, name, badges, space, home);
         // Gives the instance row a fixed height, whether it shows one dot per instance or a summary
@@ -69,13 +80,9 @@ final class TrayCard extends VBox {
         dot.show(shown.presence().tone());
         name.setText(shown.member());
         home.setText(shown.home());
-        badges.getChildren()
-                .setAll(
-                        shown.badges().stream()
-                                .filter(badge -> !texts.sign(badge).isEmpty())
-                                .map(badge ->
-                                        badge.label(texts.sign(badge), shown.isDoubtfulLeader()))
-                                .toList());
+        var chips = new ArrayList<>(texts.roles(shown, true));
+        chips.addAll(ChipRow.Chip.groups(shown, true));
+        badges.show(chips, shown.holdsDatabase() ? 1 : 0);
         boolean away = shown.presence().reachability().hasFailed();
 
         state.setText(

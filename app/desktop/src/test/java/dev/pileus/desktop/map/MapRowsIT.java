@@ -209,7 +209,7 @@ class MapRowsIT {
     void fromFartherAwayTheRowsBecomeDots() {
         window.show(PlacementSamples.of(3));
 
-        Desktop.act(() -> ((MapStage) window.scene().lookup(".map-stage")).zoom(0.6));
+        zoom(0.6);
         window.photograph("map-rows-far");
 
         assertThat(window.shows(".instance-row")).isFalse();
@@ -236,6 +236,32 @@ class MapRowsIT {
 
         assertThat(window.shows("#card-node2 .gauge.tone-danger .load-track")).isTrue();
         assertThat(window.bounds("#card-node1 .gauge-area").getHeight()).isGreaterThan(10);
+    }
+
+    @Test
+    void everyRoleAndGroupIsShownOrCountedAtEachZoom() {
+        var scene = Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3");
+        scene.member("m2", "roles", List.of("database", "event-hub", "ovn-chassis"));
+        scene.member("m2", "groups", List.of("default", "gpu", "fast-disks", "production"));
+        scene.member("m3", "groups", List.of("default", "gpu"));
+        List.of("m1", "m2", "m3").forEach(name -> scene.member(name, "failure_domain", name));
+        window.show(scene.image());
+
+        assertThat(window.texts("#card-m3 .group-chip"))
+                .containsExactlyInAnyOrder("gpu", "default");
+        for (var detail : List.of(Detail.FULL, Detail.MEDIUM, Detail.COMPACT)) {
+            window.photograph("map-chips-" + detail);
+            int shown =
+                    window.texts("#card-m2 .badge").size()
+                            + window.texts("#card-m2 .group-chip").size();
+            assertThat(window.texts("#card-m2 .chip-more")).containsExactly("+" + (7 - shown));
+            zoom(0.6);
+        }
+    }
+
+    private void zoom(double factor) {
+        Desktop.act(() -> ((MapStage) window.scene().lookup(".map-stage")).zoom(factor));
+        Desktop.settle();
     }
 
     private void press(KeyCode key, boolean shift) {
