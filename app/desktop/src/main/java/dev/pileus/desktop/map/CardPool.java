@@ -1,17 +1,18 @@
 package dev.pileus.desktop.map;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Supplier;
 import javafx.scene.layout.Pane;
 
 /// Pools the member card nodes of the cluster map. A member keeps its node while it is visible,
-/// since changing the text of every node on each frame would make the map slow.
+/// since changing the text of every node on each frame would make the map slow. A card that leaves
+/// the view is only hidden, since JavaFX styles a node anew whenever it is added to the scene.
 final class CardPool {
     /// Identifies a member's card on the map. Includes the lane, such as a cluster group, since a
     /// member may appear in several.
@@ -24,7 +25,7 @@ final class CardPool {
     private final Pane parent;
     private final Supplier<MemberCard> newCard;
     private final Map<Key, MemberCard> inUse = new LinkedHashMap<>();
-    private final Deque<MemberCard> spare = new ArrayDeque<>();
+    private final SequencedMap<Key, MemberCard> hidden = new LinkedHashMap<>();
 
     CardPool(Pane parent, Supplier<MemberCard> newCard) {
         this.parent = parent;
@@ -32,31 +33,46 @@ final class CardPool {
     }
 
     MemberCard take(MapLayout.Place place) {
-        return inUse.computeIfAbsent(
-                Key.of(place),
-                _ -> {
-                    var card = spare.isEmpty() ? newCard.get() : spare.pop();
-                    parent.getChildren().add(card);
-                    return card;
-                });
+        var card = inUse.computeIfAbsent(Key.of(place), _ -> spare());
+        card.setVisible(true);
+        return card;
     }
 
-    /// Removes all cards except the wanted ones from the map, and keeps them for reuse.
+    private MemberCard spare() {
+        if (!hidden.isEmpty()) {
+            return hidden.pollFirstEntry().getValue();
+        }
+        var card = newCard.get();
+        parent.getChildren().add(card);
+        return card;
+    }
+
+    /// Hides all cards except the wanted ones. A wanted member gets its hidden card back.
     void keep(Set<Key> wanted) {
-        var entries = inUse.entrySet().iterator();
-        while (entries.hasNext()) {
-            var entry = entries.next();
-            if (!wanted.contains(entry.getKey())) {
-                parent.getChildren().remove(entry.getValue());
-                spare.push(entry.getValue());
-                entries.remove();
+        inUse.forEach((key, card) -> {
+            if (!wanted.contains(key)) {
+                card.setVisible(false);
+                hidden.put(key, card);
+            }
+        });
+        inUse.keySet().retainAll(wanted);
+        for (var key : wanted) {
+            var card = hidden.remove(key);
+            if (card != null) {
+                inUse.put(key, card);
             }
         }
     }
 
-    /// Discards the unused card nodes that were kept for reuse.
-    void trim() {
-        spare.clear();
+    /// Discards the hidden cards, except those of the given places.
+    void trim(List<MapLayout.Place> places) {
+        if (hidden.isEmpty()) {
+            return;
+        }
+        var gone = new HashMap<>(hidden);
+        places.forEach(place -> gone.remove(Key.of(place)));
+        hidden.keySet().removeAll(gone.keySet());
+        parent.getChildren().removeAll(Set.copyOf(gone.values()));
     }
 
     Optional<MemberCard> find(MapLayout.Place place) {

@@ -3,7 +3,6 @@ package dev.pileus.desktop.map;
 import dev.pileus.desktop.map.EdgeLine.Edge;
 import dev.pileus.model.join.ExpectedMember;
 import dev.pileus.model.store.InstanceKey;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,7 +29,7 @@ final class MapStage extends Region {
     private final CardTexts texts;
     private final Pane world = new Pane();
     private final Pane laneLayer = new Pane();
-    private final Pane edgeLayer = new Pane();
+    private final EdgeLayer edgeLayer = new EdgeLayer();
     private final ExpectedLayer expectedLayer;
     private final Pane cardLayer = new Pane();
     private final MarksCanvas marks;
@@ -77,7 +76,7 @@ final class MapStage extends Region {
         setClip(clip);
         widthProperty().subscribe(this::resized);
         heightProperty().subscribe(this::resized);
-        sceneProperty().subscribe((_, _) -> pool.trim());
+        sceneProperty().subscribe((_, _) -> pool.trim(List.of()));
     }
 
     /// Draws a layout of the cluster's current state.
@@ -104,12 +103,14 @@ final class MapStage extends Region {
     private void draw(MapLayout newLayout) {
         layout = newLayout;
         drawLanes();
-        drawEdges();
+        edgeLayer.show(layout);
+        edgeLayer.hideOf(lifted);
         expectedLayer.show(layout);
         if (fitted) {
             camera = fittedCamera();
         }
         applyCamera();
+        pool.trim(layout.places());
     }
 
     private Camera fittedCamera() {
@@ -168,6 +169,7 @@ final class MapStage extends Region {
 
     /// Repaints the members and instances on the map after the colour palette has changed.
     void repaint() {
+        pool.trim(List.of());
         pool.shown().forEach(MemberCard::repaint);
         applyCamera();
     }
@@ -185,7 +187,7 @@ final class MapStage extends Region {
 
     void lift(@Nullable String member) {
         lifted = member;
-        hideLiftedEdges();
+        edgeLayer.hideOf(lifted);
         applyCamera();
     }
 
@@ -329,28 +331,8 @@ final class MapStage extends Region {
         }
     }
 
-    private void drawEdges() {
-        var lines = new ArrayList<EdgeLine>();
-        EdgeRoutes.of(Edge.of(layout))
-                .forEach((edge, corners) -> lines.add(new EdgeLine(edge, corners)));
-        edgeLayer.getChildren().setAll(lines);
-        hideLiftedEdges();
-    }
-
-    /// Hides the edges of the dragged member, which would show through its faded card.
-    private void hideLiftedEdges() {
-        for (var node : edgeLayer.getChildren()) {
-            if (node instanceof EdgeLine line) {
-                line.setVisible(!line.edge().joins(lifted));
-            }
-        }
-    }
-
     List<Edge> edges() {
-        return edgeLayer.getChildren().stream()
-                .filter(EdgeLine.class::isInstance)
-                .map(line -> ((EdgeLine) line).edge())
-                .toList();
+        return edgeLayer.edges();
     }
 
     /// Returns the content of every member card on the map: from its node if it has one, otherwise

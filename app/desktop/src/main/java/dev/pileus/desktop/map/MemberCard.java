@@ -73,12 +73,16 @@ final class MemberCard extends Pane {
         needed.setText(texts.neededTag());
 
         addEventHandler(MouseEvent.MOUSE_ENTERED, _ -> installTooltips());
-        getChildren()
-                .addAll(
-                        status, name, address, badges, dots, processor, memory, groups, needed,
-                        tag);
+        getChildren().addAll(status, name, badges, tag);
+    }
+
+    /// Adds the parts that a compact card lacks. Styling them would slow down the frame in which
+    /// hundreds of compact cards appear.
+    private void addDetails() {
+        getChildren().addAll(address, dots, processor, memory, groups, needed);
         getChildren().addAll(condition.nodes());
         getChildren().addAll(links.nodes());
+        tag.toFront();
     }
 
     /// Gives the card its [CardLinks], shown while `offered` holds.
@@ -112,6 +116,9 @@ final class MemberCard extends Pane {
         detail = newDetail;
         boolean full = detail == Detail.FULL;
         boolean detailed = detail != Detail.COMPACT;
+        if (detailed && dots.getParent() == null) {
+            addDetails();
+        }
         setId("card-" + newContent.member());
         status.show(newContent.presence().tone());
         name.setText(newContent.member());

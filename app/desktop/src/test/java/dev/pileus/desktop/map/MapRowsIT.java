@@ -259,6 +259,19 @@ class MapRowsIT {
         }
     }
 
+    @Test
+    void aMemberGetsItsCardBackAfterZoomingFarOut() {
+        window.show(PlacementSamples.of(3));
+        var card = FxThread.ask(() -> window.scene().lookup("#card-node1"));
+
+        zoom(0.1);
+        assertThat(window.shows(".member-card")).isFalse();
+        zoom(10);
+
+        assertThat(FxThread.ask(() -> window.scene().lookup("#card-node1"))).isSameAs(card);
+        assertThat(window.shows("#card-node1 .instance-row")).isTrue();
+    }
+
     private void zoom(double factor) {
         Desktop.act(() -> ((MapStage) window.scene().lookup(".map-stage")).zoom(factor));
         Desktop.settle();
