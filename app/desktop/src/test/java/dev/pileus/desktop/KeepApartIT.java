@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import javafx.scene.control.Button;
+import javafx.scene.control.TextField;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -67,7 +68,11 @@ class KeepApartIT {
             assertThat(replicas(window.image(), "db")).doesNotHaveDuplicates();
             window.dismissNotices();
 
-            window.act("instance.apart", PAIR);
+            window.act("instance.apart", new Entity.Instance("default", "web-1"));
+            window.choose("#apart-partner", "db-1");
+            assertThat(FxThread.ask(() -> ((TextField) window.node("#apart-name")).getText()))
+                    .isEqualTo("db");
+            window.choose("#apart-partner", "web-2");
             window.awaitSaid("unless you save the example scriptlet");
             window.type("#apart-name", "no spaces");
             window.awaitSaid("Use up to 63 letters");
@@ -79,6 +84,8 @@ class KeepApartIT {
             window.click("#plan-run");
             window.awaitNotice("Added web-1, web-2 to the rule “web”.");
             awaitReplicas(window, "web", 2);
+            window.robot().clickOn("Balance…");
+            window.awaitClickable("#balance-headline");
             window.dismissNotices();
 
             window.click("#nav-health");

@@ -75,7 +75,7 @@ final class CardFacts {
         ARRIVES
     }
 
-    private record Asked(String member, int most, @Nullable InstanceKey marked) {}
+    private record Asked(String member, int most, Set<InstanceKey> marked) {}
 
     private record Derived(ApartRules rules, Set<InstanceKey> breaking) {}
 
@@ -119,10 +119,9 @@ final class CardFacts {
     /// Returns a card's figures and rows. A list that is cut keeps the rows that matter most.
     ///
     /// @param most the number of lines, including the one that counts the others
-    /// @param marked the selected instance, if any
+    /// @param marked the selected instances
     /// @param differing the instances that move, or differ from the present
-    Sheet sheet(
-            CardContent card, int most, @Nullable InstanceKey marked, Set<InstanceKey> differing) {
+    Sheet sheet(CardContent card, int most, Set<InstanceKey> marked, Set<InstanceKey> differing) {
         return sheets.computeIfAbsent(
                 new Asked(card.member(), most, marked),
                 _ -> {
@@ -145,7 +144,7 @@ final class CardFacts {
                                             row(
                                                     card,
                                                     dot,
-                                                    dot.key().equals(marked)
+                                                    marked.contains(dot.key())
                                                             || ringed.contains(dot.key())))
                                     .toList();
                     var figure = card.load().flatMap(_ -> MemberMemory.of(image, card.member()));
@@ -159,8 +158,8 @@ final class CardFacts {
                 });
     }
 
-    private int rank(InstanceDot dot, @Nullable InstanceKey marked, Set<InstanceKey> differing) {
-        if (dot.key().equals(marked)) {
+    private int rank(InstanceDot dot, Set<InstanceKey> marked, Set<InstanceKey> differing) {
+        if (marked.contains(dot.key())) {
             return 0;
         }
         if (differing.contains(dot.key())) {

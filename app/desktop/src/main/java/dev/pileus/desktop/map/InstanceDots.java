@@ -4,7 +4,6 @@ import dev.pileus.model.store.InstanceKey;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -15,7 +14,6 @@ import javafx.scene.shape.Rectangle;
 import javafx.scene.shape.SVGPath;
 import javafx.scene.shape.Shape;
 import javafx.scene.text.Text;
-import org.jspecify.annotations.Nullable;
 
 /// Draws one dot per instance on a member's card, with its name where there is room. If the dots do
 /// not fit or exceed [#MOST_DOTS], draws a stacked bar with one proportional segment per state,
@@ -40,7 +38,7 @@ final class InstanceDots extends Group {
 
     private final MapColours colours;
     private List<InstanceDot> dots = List.of();
-    private @Nullable InstanceKey marked;
+    private Set<InstanceKey> marked = Set.of();
     private Set<InstanceKey> ringed = Set.of();
     private double shownWidth;
     private double shownHeight;
@@ -124,11 +122,11 @@ final class InstanceDots extends Group {
         return failing && dot.isUp() ? InstanceDot.Tone.FAULTY : dot.tone();
     }
 
-    /// Draws a ring around an instance's dot; null removes the ring.
-    void mark(@Nullable InstanceKey instance) {
-        if (!Objects.equals(instance, marked)) {
-            var concerned = isHere(instance) || isHere(marked);
-            marked = instance;
+    /// Draws a ring around the dots of the selected instances.
+    void mark(Set<InstanceKey> instances) {
+        if (!instances.equals(marked)) {
+            var concerned = hasAny(instances) || hasAny(marked);
+            marked = instances;
             if (concerned) {
                 repaint();
             }
@@ -150,8 +148,8 @@ final class InstanceDots extends Group {
         }
     }
 
-    private boolean isHere(@Nullable InstanceKey instance) {
-        return instance != null && dots.stream().anyMatch(dot -> dot.key().equals(instance));
+    private boolean hasAny(Set<InstanceKey> instances) {
+        return !instances.isEmpty() && dots.stream().anyMatch(dot -> instances.contains(dot.key()));
     }
 
     void repaint() {
@@ -222,7 +220,7 @@ final class InstanceDots extends Group {
                     .append((float) y)
                     .append(outline);
             var key = dots.get(i).key();
-            if (key.equals(marked) || ringed.contains(key)) {
+            if (marked.contains(key) || ringed.contains(key)) {
                 var ring = new Circle(x, y, radius + 2, Color.TRANSPARENT);
                 ring.getStyleClass().add("instance-ring");
                 ring.setStroke(colours.accent());

@@ -3,6 +3,7 @@ package dev.pileus.desktop.map;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Tone;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -14,8 +15,19 @@ public interface MapActions {
     /// @param members at least one
     void select(List<String> members);
 
-    /// Selects an instance in the window.
-    void select(InstanceKey instance);
+    /// Selects instances in the window.
+    ///
+    /// @param instances at least one
+    void selectInstances(List<InstanceKey> instances);
+
+    /// Returns the entity that stands for one or more instances.
+    static Entity entityOf(Collection<InstanceKey> instances) {
+        return Entity.of(
+                        instances.stream()
+                                .<Entity>map(key -> new Entity.Instance(key.project(), key.name()))
+                                .toList())
+                .orElseThrow();
+    }
 
     /// Clears the window's selection.
     void deselect();

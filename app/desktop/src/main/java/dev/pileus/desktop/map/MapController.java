@@ -274,11 +274,9 @@ public final class MapController {
         refresh();
     }
 
-    /// Highlights the members or the instance that the window has selected.
-    ///
-    /// @param instance null if no instance is selected
-    void mark(Set<String> members, @Nullable InstanceKey instance) {
-        selection.mark(members, instance);
+    /// Highlights the members or the instances that the window has selected.
+    void mark(Set<String> members, Set<InstanceKey> instances) {
+        selection.mark(members, instances);
     }
 
     private void offerToGrow() {
@@ -410,7 +408,7 @@ public final class MapController {
             failure = FailureMarks.of(shown, members, impact);
             remark = messages.text(WhatIf.of(shown, members, impact).sentences());
         }
-        stage.select(members, selection.instance(), failure);
+        stage.select(members, selection.instances(), failure);
         footer.show(stage.edges(), remark);
     }
 }

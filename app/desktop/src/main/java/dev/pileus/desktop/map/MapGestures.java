@@ -198,12 +198,24 @@ final class MapGestures {
         }
         if (moved) {
             dropped.ifPresent(place -> actions.drop(ended.subject(), place));
-        } else if (event.isShortcutDown()) {
-            selection.toggle(ended.member());
-        } else if (ended.subject() instanceof Entity.Instance(var project, var name)) {
-            selection.select(new InstanceKey(project, name));
         } else {
-            selection.select(ended.member());
+            select(ended, event.isShortcutDown());
+        }
+    }
+
+    /// Selects what was clicked, or adds it to a selection of its kind.
+    private void select(DraggedItem clicked, boolean adding) {
+        if (clicked.subject() instanceof Entity.Instance(var project, var name)) {
+            var instance = new InstanceKey(project, name);
+            if (adding) {
+                selection.toggle(instance);
+            } else {
+                selection.select(instance);
+            }
+        } else if (adding) {
+            selection.toggle(clicked.member());
+        } else {
+            selection.select(clicked.member());
         }
     }
 

@@ -57,11 +57,10 @@ final class MapMenu {
                     var place = stage.placeAt(event.getX(), event.getY());
                     var dot = stage.dotAt(new Point2D(event.getSceneX(), event.getSceneY()));
                     if (dot.isPresent()) {
-                        selection.select(dot.get().key());
-                        open(
-                                new Entity.Instance(dot.get().project(), dot.get().name()),
-                                stage,
-                                event);
+                        if (!selection.instances().contains(dot.get().key())) {
+                            selection.select(dot.get().key());
+                        }
+                        open(MapActions.entityOf(selection.instances()), stage, event);
                         return;
                     }
                     open(place.map(MapLayout.Place::card), stage, event, selection);

@@ -3,17 +3,16 @@ package dev.pileus.desktop.map;
 import dev.pileus.model.store.InstanceKey;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The members or the instance selected on the map. It is kept in sync with the window's selection,
-/// so that shortcuts and the inspector always apply to the highlighted cards.
+/// The members or instances selected on the map. It is kept in sync with the window's selection, so
+/// that shortcuts and the inspector always apply to the highlighted cards.
 final class MapSelection {
     private final MapActions actions;
     private final Runnable changed;
     private Set<String> members = Set.of();
-    private @Nullable InstanceKey instance;
+    private Set<InstanceKey> instances = Set.of();
     private boolean locked;
 
     MapSelection(MapActions actions, Runnable changed) {
@@ -40,24 +39,26 @@ final class MapSelection {
         return members.size() == 1 ? members.iterator().next() : null;
     }
 
-    @Nullable InstanceKey instance() {
-        return instance;
+    Set<InstanceKey> instances() {
+        return instances;
     }
 
-    /// Sets the members or the instance highlighted on the map, without changing the window's
-    /// selection.
-    ///
-    /// @param newInstance null if no instance is selected
-    void mark(Set<String> newMembers, @Nullable InstanceKey newInstance) {
-        if (!newMembers.equals(members) || !Objects.equals(newInstance, instance)) {
+    /// Returns the selected instance; null unless exactly one is selected.
+    @Nullable InstanceKey instance() {
+        return instances.size() == 1 ? instances.iterator().next() : null;
+    }
+
+    /// Sets what is highlighted on the map, without changing the window's selection.
+    void mark(Set<String> newMembers, Set<InstanceKey> newInstances) {
+        if (!newMembers.equals(members) || !newInstances.equals(instances)) {
             members = newMembers;
-            instance = newInstance;
+            instances = newInstances;
             changed.run();
         }
     }
 
     void select(String newMember) {
-        mark(Set.of(newMember), null);
+        mark(Set.of(newMember), Set.of());
         actions.select(List.of(newMember));
     }
 
@@ -70,29 +71,43 @@ final class MapSelection {
         if (now.isEmpty()) {
             clear();
         } else {
-            mark(now, null);
+            mark(now, Set.of());
             actions.select(List.copyOf(now));
         }
     }
 
+    /// Adds an instance to the selection, or removes it if it is selected.
+    void toggle(InstanceKey instance) {
+        var now = new LinkedHashSet<>(instances);
+        if (!now.remove(instance)) {
+            now.add(instance);
+        }
+        if (now.isEmpty()) {
+            clear();
+        } else {
+            mark(Set.of(), now);
+            actions.selectInstances(List.copyOf(now));
+        }
+    }
+
     void select(InstanceKey newInstance) {
-        mark(Set.of(), newInstance);
-        actions.select(newInstance);
+        mark(Set.of(), Set.of(newInstance));
+        actions.selectInstances(List.of(newInstance));
     }
 
     void clear() {
-        mark(Set.of(), null);
+        mark(Set.of(), Set.of());
         actions.deselect();
     }
 
     /// Selects a member and opens the inspector on it.
     void inspect(String newMember) {
-        mark(Set.of(newMember), null);
+        mark(Set.of(newMember), Set.of());
         actions.inspect(newMember);
     }
 
     void inspect(InstanceKey newInstance) {
-        mark(Set.of(), newInstance);
+        mark(Set.of(), Set.of(newInstance));
         actions.inspect(newInstance);
     }
 }

@@ -42,7 +42,7 @@ final class MapStage extends Region {
     private boolean fitted = true;
     private Runnable cameraMoved = () -> {};
     private Set<String> selected = Set.of();
-    private @Nullable InstanceKey marked;
+    private Set<InstanceKey> marked = Set.of();
     private @Nullable String lifted;
     private Map<String, Integer> arrivals = Map.of();
     private FailureMarks failure = FailureMarks.NONE;
@@ -96,7 +96,7 @@ final class MapStage extends Region {
         differing = map.marks();
         failure = FailureMarks.NONE;
         selected = Set.of();
-        marked = null;
+        marked = Set.of();
         draw(newLayout);
     }
 
@@ -174,14 +174,13 @@ final class MapStage extends Region {
         applyCamera();
     }
 
-    /// Highlights the cards of members, or the dot of an instance.
+    /// Highlights the cards of members, or the dots of instances.
     ///
-    /// @param instance null if no instance is selected
     /// @param newFailure how the failure of those members would affect each member
-    void select(Set<String> members, @Nullable InstanceKey instance, FailureMarks newFailure) {
+    void select(Set<String> members, Set<InstanceKey> instances, FailureMarks newFailure) {
         failure = newFailure;
         selected = members;
-        marked = instance;
+        marked = instances;
         applyCamera();
     }
 

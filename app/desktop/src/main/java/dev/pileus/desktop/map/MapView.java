@@ -184,7 +184,7 @@ public final class MapView implements Content {
             lifetime.follow(outage, down -> down.ifPresent(_ -> preview.discard()));
         });
         lifetime.follow(
-                shell.selection().entity(), entity -> map.mark(members(entity), instance(entity)));
+                shell.selection().entity(), entity -> map.mark(members(entity), instances(entity)));
         Runnable showPast =
                 () ->
                         map.showPast(
@@ -213,9 +213,11 @@ public final class MapView implements Content {
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
-    private static @Nullable InstanceKey instance(Optional<Subject> entity) {
-        return entity.orElse(null) instanceof Entity.Instance(var project, var name)
-                ? new InstanceKey(project, name)
-                : null;
+    private static Set<InstanceKey> instances(Optional<Subject> entity) {
+        return entity.stream()
+                .flatMap(subject -> subject.all().stream())
+                .filter(Entity.Instance.class::isInstance)
+                .map(instance -> new InstanceKey(instance.project(), instance.name()))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 }

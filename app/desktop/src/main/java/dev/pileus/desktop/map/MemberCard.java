@@ -10,6 +10,7 @@ import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javafx.css.PseudoClass;
@@ -299,9 +300,9 @@ final class MemberCard extends Pane {
         return dots.at(point.getX() - LEFT, point.getY() - DOTS_TOP);
     }
 
-    /// Draws a ring around an instance's dot if it is on this card; null removes the ring.
-    void mark(@Nullable InstanceKey instance) {
-        dots.mark(instance);
+    /// Draws a ring around the dots of the selected instances.
+    void mark(Set<InstanceKey> instances) {
+        dots.mark(instances);
     }
 
     @Override

@@ -48,8 +48,8 @@ public final class ClusterMapActions implements MapActions {
     }
 
     @Override
-    public void select(InstanceKey instance) {
-        shell.selection().select(new Entity.Instance(instance.project(), instance.name()));
+    public void selectInstances(List<InstanceKey> instances) {
+        shell.selection().select(MapActions.entityOf(instances));
     }
 
     @Override

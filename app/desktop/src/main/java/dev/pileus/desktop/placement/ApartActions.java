@@ -4,6 +4,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.plan.Proposal;
+import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.internal.apart.edit.ApartRequest;
 import dev.pileus.model.internal.state.ApartRules;
 import dev.pileus.model.store.InstanceKey;
@@ -42,7 +43,16 @@ public final class ApartActions {
         var instances = keys(entity);
         context.<ApartRequest>ask(
                 done -> new ApartWorkflow(context.tasks(), context.image(), instances, done),
-                (request, edit) -> context.plans().propose(Proposal.of(request).editedBy(edit)));
+                this::propose);
+    }
+
+    /// Shows the plan. Its result offers Balance if instances must move to keep the rule.
+    private void propose(ApartRequest request, Runnable edit) {
+        var proposal = Proposal.of(request).editedBy(edit);
+        var balance =
+                WindowNotice.Choice.of(context.shell().actions(), "cluster.balance")
+                        .filter(_ -> !request.breaks(context.image()).isEmpty());
+        context.plans().propose(balance.map(proposal::followedBy).orElse(proposal));
     }
 
     private static boolean hasKey(Instance instance) {

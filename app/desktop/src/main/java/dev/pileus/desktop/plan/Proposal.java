@@ -95,6 +95,11 @@ public final class Proposal {
         return then(true, title, undo);
     }
 
+    /// Returns a copy that offers the next step after a success.
+    public Proposal followedBy(WindowNotice.Choice step) {
+        return then(true, step.title(), step.run());
+    }
+
     /// Returns a copy whose retry runs `again` instead of resuming the plan, for a request whose
     /// planning data must be read anew.
     public Proposal retriedBy(Runnable again) {
@@ -106,7 +111,7 @@ public final class Proposal {
         return new Proposal(
                 variants,
                 known,
-                outcome -> choice.filter(_ -> outcome.isDone() == afterSuccess),
+                outcome -> outcome.isDone() == afterSuccess ? choice : next.apply(outcome),
                 retry);
     }
 

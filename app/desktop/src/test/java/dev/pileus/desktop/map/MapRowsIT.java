@@ -27,6 +27,7 @@ import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
+import javafx.scene.input.MouseEvent;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -270,6 +271,35 @@ class MapRowsIT {
 
         assertThat(FxThread.ask(() -> window.scene().lookup("#card-node1"))).isSameAs(card);
         assertThat(window.shows("#card-node1 .instance-row")).isTrue();
+    }
+
+    @Test
+    void severalInstancesAreSelectedAndShareAMenu() {
+        var apart =
+                Action.of(
+                        "instance.apart",
+                        Phrase.verbatim("Part them"),
+                        MaterialDesignP.PLUS,
+                        _ -> true,
+                        subject -> window.actions.asked().add("part " + subject.all().size()));
+        Desktop.act(() -> window.menu.add(apart, window.lifetime));
+        window.show(PlacementSamples.of(3));
+        var second = window.middleOf("#card-node3 .instance-row");
+
+        robot.clickOn(window.middleOf("#card-node2 .instance-row"));
+        // The headless robot sends no modifier with a click.
+        Desktop.act(() -> {
+            var row = window.scene().lookup("#card-node3 .instance-row");
+            for (var type : List.of(MouseEvent.MOUSE_PRESSED, MouseEvent.MOUSE_RELEASED)) {
+                row.fireEvent(MapViewIT.mouse(type, row.localToScene(40, 10), false, true));
+            }
+        });
+        robot.rightClickOn(second).clickOn("Part them");
+        Desktop.settle();
+
+        assertThat(window.asked()).endsWith("select default/build, default/mail", "part 2");
+        assertThat(window.texts(".instance-ring .row-name"))
+                .containsExactlyInAnyOrder("build", "mail");
     }
 
     private void zoom(double factor) {

@@ -238,7 +238,7 @@ class MapViewIT {
         Desktop.settle();
     }
 
-    private static MouseEvent mouse(
+    static MouseEvent mouse(
             EventType<MouseEvent> type, Point2D point, boolean shift, boolean control) {
         return new MouseEvent(
                 type,

@@ -25,8 +25,9 @@ public final class NotedActions implements MapActions {
     }
 
     @Override
-    public void select(InstanceKey instance) {
-        asked.add("select " + instance.project() + "/" + instance.name());
+    public void selectInstances(List<InstanceKey> instances) {
+        var names = instances.stream().map(key -> key.project() + "/" + key.name()).toList();
+        asked.add("select " + String.join(", ", names));
     }
 
     @Override

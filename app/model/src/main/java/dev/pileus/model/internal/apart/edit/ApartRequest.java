@@ -1,6 +1,5 @@
 package dev.pileus.model.internal.apart.edit;
 
-import dev.pileus.api.Instance;
 import dev.pileus.model.internal.apart.ApartBreaks;
 import dev.pileus.model.internal.forms.InstanceKeysPlan;
 import dev.pileus.model.internal.planning.Footprint;
@@ -85,22 +84,32 @@ public record ApartRequest(List<InstanceKey> instances, String rule) implements 
                         "apart.join.", List.of(ApartBreaks.names(instances), rule), joining(image));
     }
 
+    /// Returns where the instances would break the rule until they are moved.
+    public List<ApartRules.Break> breaks(ClusterImage image) {
+        var config = Map.of(ApartRules.KEY, rule);
+        var joined =
+                image.instancesOf(subject()).stream()
+                        .map(instance ->
+                                ApartBreaks.replica(
+                                        InstanceKey.of(instance), instance.location(), config))
+                        .toList();
+        return ApartBreaks.with(image, joined);
+    }
+
     private KindReview joining(ClusterImage image) {
         var cautions = new ArrayList<Remark>();
-        var joined = new ArrayList<Instance>();
+
         for (var instance : image.instancesOf(subject())) {
             var key = InstanceKey.of(instance);
             var before = instance.setting(ApartRules.KEY);
             if (!before.isEmpty() && !before.equals(rule)) {
                 cautions.add(Remark.caution("apart.join.replaces", key.title(), before));
             }
-            joined.add(ApartBreaks.replica(key, instance.location(), Map.of(ApartRules.KEY, rule)));
         }
         if (instances.stream().map(InstanceKey::project).distinct().count() > 1) {
             cautions.add(Remark.caution("apart.join.projects"));
         }
-        var effects =
-                new ArrayList<>(ApartBreaks.remarks("apart.now", ApartBreaks.with(image, joined)));
+        var effects = new ArrayList<>(ApartBreaks.remarks("apart.now", breaks(image)));
         effects.add(
                 effects.isEmpty()
                         ? new Remark(Tone.OK, Phrase.of("apart.join.kept"))
