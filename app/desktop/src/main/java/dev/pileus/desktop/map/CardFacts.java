@@ -105,6 +105,14 @@ final class CardFacts {
         return moves;
     }
 
+    /// Returns the members that host the instances.
+    Set<String> locations(Set<InstanceKey> instances) {
+        return instances.stream()
+                .flatMap(key -> image.instance(key).stream())
+                .map(Instance::location)
+                .collect(Collectors.toSet());
+    }
+
     /// Describes the impact of all members of a lane failing together; empty if that is not known.
     String impact(MapLayout.Lane lane) {
         var members =

@@ -32,9 +32,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
-import javafx.scene.control.ToggleGroup;
 import javafx.scene.control.Tooltip;
-import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Priority;
@@ -135,32 +133,25 @@ public final class MapController {
         VBox.setVgrow(stage, Priority.ALWAYS);
         VBox.setMargin(raft, new Insets(0, 0, 10, 0));
         raft.managedProperty().bind(raft.visibleProperty());
-        content.getChildren().addAll(raft, stage, footer, dropRow);
+        content.getChildren().addAll(raft, stage, footer, stage.room().bar(), dropRow);
         root.heightProperty().subscribe(height -> dropRow.fitInto(height.doubleValue()));
         footer.previewsFailure().subscribe(this::showSelection);
-        var segments = new ToggleGroup();
-        segments.getToggles().addAll(byDomain, byGroup, byRaft);
-        segments.selectedToggleProperty()
-                .addListener((_, before, now) -> {
-                    if (now == null) {
-                        segments.selectToggle(before);
-                    } else {
-                        lanes.set(modeOf(now));
-                    }
-                });
+        new LaneSwitch(
+                        Map.of(
+                                LaneMode.FAILURE_DOMAINS,
+                                byDomain,
+                                LaneMode.GROUPS,
+                                byGroup,
+                                LaneMode.RAFT,
+                                byRaft))
+                .bind(lanes, lifetime);
         lifetime.follow(lanes, this::showLanes);
         stage.onCameraMoved(() -> zoom.setText(messages.quantities().share(stage.camera().zoom())));
         new ZoomPlacement(toolbar, footer, zooming, maintain, balance, add).install();
         var gap = (Pane) summary.getParent();
         summary.visibleProperty().bind(gap.widthProperty().greaterThan(summary.widthProperty()));
         stage.room().size().subscribe((_, _) -> refresh());
-        root.addEventFilter(
-                KeyEvent.KEY_PRESSED,
-                key -> {
-                    if (!key.getCode().isModifierKey()) {
-                        stage.room().release();
-                    }
-                });
+
         var places = new MapGestures.Places(root, dragLayer, stage, tray, bin, newDomain);
         new MapGestures(places, lanes::get, selection, texts, actions, this::refresh).install();
         new MapKeys(root, stage, tray, selection).install();
@@ -199,6 +190,10 @@ public final class MapController {
     /// Adds a node directly below the lanes.
     void addBar(Node node) {
         content.getChildren().add(content.getChildren().indexOf(footer), node);
+    }
+
+    MapRoom room() {
+        return stage.room();
     }
 
     /// Draws proposed moves on the cards.
@@ -292,11 +287,7 @@ public final class MapController {
     }
 
     private void showLanes(LaneMode mode) {
-        switch (mode) {
-            case FAILURE_DOMAINS -> byDomain.setSelected(true);
-            case GROUPS -> byGroup.setSelected(true);
-            case RAFT -> byRaft.setSelected(true);
-        }
+
         raft.setVisible(mode == LaneMode.RAFT && past.isEmpty());
         fit();
     }
@@ -331,13 +322,6 @@ public final class MapController {
     private void repaint() {
         stage.repaint();
         tray.repaint();
-    }
-
-    private LaneMode modeOf(Object toggle) {
-        if (toggle.equals(byGroup)) {
-            return LaneMode.GROUPS;
-        }
-        return toggle.equals(byRaft) ? LaneMode.RAFT : LaneMode.FAILURE_DOMAINS;
     }
 
     private MapLayout.Viewport viewport() {

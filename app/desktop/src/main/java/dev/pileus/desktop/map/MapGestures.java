@@ -151,7 +151,15 @@ final class MapGestures {
             feedback = new DragFeedback(places, actions, drag, lanes.get());
         }
         if (feedback != null) {
+            scrollTowards(stage.sceneToLocal(point));
             feedback.aim(point, targetAt(drag, point, event.isShiftDown()));
+        }
+    }
+
+    /// Scrolls to the covered part of the map while something is dragged past one of its sides.
+    private void scrollTowards(Point2D local) {
+        if (local.getY() >= 0 && local.getY() <= stage.getHeight()) {
+            stage.room().scroll(local.getX() - Math.clamp(local.getX(), 0, stage.getWidth()));
         }
     }
 

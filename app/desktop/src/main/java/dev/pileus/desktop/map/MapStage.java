@@ -11,12 +11,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
+import javafx.geometry.Rectangle2D;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import javafx.scene.shape.Rectangle;
@@ -35,11 +38,11 @@ final class MapStage extends Region {
     private final MarksCanvas marks;
     private final Affine transform = new Affine();
     private final CardPool pool;
-    private final HeldSize room = new HeldSize(this);
+    private final BooleanProperty fitted = new SimpleBooleanProperty(true);
+    private final MapRoom room = new MapRoom(this, fitted);
     private final ObjectProperty<List<InstanceKey>> listed = new SimpleObjectProperty<>(List.of());
     private MapLayout layout = MapLayout.EMPTY;
     private Camera camera = Camera.START;
-    private boolean fitted = true;
     private Runnable cameraMoved = () -> {};
     private Set<String> selected = Set.of();
     private Set<InstanceKey> marked = Set.of();
@@ -76,6 +79,7 @@ final class MapStage extends Region {
         setClip(clip);
         widthProperty().subscribe(this::resized);
         heightProperty().subscribe(this::resized);
+        room.bar().valueProperty().subscribe((_, _) -> resized());
         sceneProperty().subscribe((_, _) -> pool.trim(List.of()));
     }
 
@@ -106,7 +110,7 @@ final class MapStage extends Region {
         edgeLayer.show(layout);
         edgeLayer.hideOf(lifted);
         expectedLayer.show(layout);
-        if (fitted) {
+        if (fitted.get()) {
             camera = fittedCamera();
         }
         applyCamera();
@@ -114,11 +118,15 @@ final class MapStage extends Region {
     }
 
     private Camera fittedCamera() {
+        return unscrolledCamera().moved(-room.bar().getValue(), 0);
+    }
+
+    private Camera unscrolledCamera() {
         var size = room.size().get();
         return Camera.fit(layout, size.getWidth(), size.getHeight());
     }
 
-    HeldSize room() {
+    MapRoom room() {
         return room;
     }
 
@@ -145,20 +153,23 @@ final class MapStage extends Region {
 
     /// Shows the whole map, and keeps doing so when the window or the map changes.
     void fit() {
-        fitted = true;
+        fitted.set(true);
+        room.uncover();
         camera = fittedCamera();
         applyCamera();
     }
 
     void lookThrough(Camera newCamera) {
-        fitted = false;
+        fitted.set(false);
         camera = newCamera;
         applyCamera();
     }
 
     /// Moves the map with the pointer, unless all of it is shown.
     void pan(double dx, double dy) {
-        if (!fitted) {
+        if (fitted.get()) {
+            room.scroll(-dx);
+        } else {
             lookThrough(camera.panned(dx, dy, layout, getWidth(), getHeight()));
         }
     }
@@ -178,10 +189,23 @@ final class MapStage extends Region {
     ///
     /// @param newFailure how the failure of those members would affect each member
     void select(Set<String> members, Set<InstanceKey> instances, FailureMarks newFailure) {
+        boolean changed = !members.equals(selected) || !instances.equals(marked);
         failure = newFailure;
         selected = members;
         marked = instances;
         applyCamera();
+        if (changed) {
+            room.revealSoon(this::selectedCard);
+        }
+    }
+
+    /// Returns the bounds of the first card with something selected, in the unscrolled stage.
+    private Optional<Rectangle2D> selectedCard() {
+        var members = selected.isEmpty() ? facts.locations(marked) : selected;
+        return layout.places().stream()
+                .filter(place -> members.contains(place.card().member()))
+                .findFirst()
+                .map(place -> unscrolledCamera().toScreen(place.bounds()));
     }
 
     void lift(@Nullable String member) {
@@ -244,7 +268,9 @@ final class MapStage extends Region {
         var shown = camera.toScreen(place.bounds());
         var dx = overlap(shown.getMinX(), shown.getMaxX(), getWidth());
         var dy = overlap(shown.getMinY(), shown.getMaxY(), getHeight());
-        if (dx != 0 || dy != 0) {
+        if (fitted.get()) {
+            room.scroll(-dx);
+        } else if (dx != 0 || dy != 0) {
             lookThrough(camera.moved(dx, dy));
         }
     }
@@ -259,7 +285,7 @@ final class MapStage extends Region {
     private void resized() {
         marks.setWidth(getWidth());
         marks.setHeight(getHeight());
-        if (fitted) {
+        if (fitted.get()) {
             camera = fittedCamera();
         }
         applyCamera();
@@ -285,7 +311,11 @@ final class MapStage extends Region {
     }
 
     private void showCards(Detail detail) {
-        var sight = camera.visible(getWidth(), getHeight());
+        var size = room.size().get();
+        var sight =
+                fitted.get()
+                        ? unscrolledCamera().visible(size.getWidth(), size.getHeight())
+                        : camera.visible(getWidth(), getHeight());
         var inSight =
                 layout.places().stream().filter(place -> place.bounds().intersects(sight)).toList();
         pool.keep(new HashSet<>(inSight.stream().map(CardPool.Key::of).toList()));

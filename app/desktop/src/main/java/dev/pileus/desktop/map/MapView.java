@@ -148,6 +148,7 @@ public final class MapView implements Content {
                 new MapController(
                         messages, shell.look(), actions, shell.actions(), lanes, lifetime);
         var node = Screens.MAP_VIEW.open(messages, map);
+        map.room().coverBy(shell.views().coveredWidth()::get);
         below.ifPresent(content -> map.addBelow(content.open(messages, lifetime)));
         above.ifPresent(content -> map.addAbove(content.open(messages, lifetime)));
         drawn = map;

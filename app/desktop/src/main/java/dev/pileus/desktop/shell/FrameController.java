@@ -62,6 +62,7 @@ final class FrameController {
         right = new EdgePane(across, inspector, begin.inspectorWidth());
         bottom = new EdgePane(down, activity, begin.activityHeight());
         dock = new InspectorDock(right, view, lifetime);
+        shell.views().coveredWidth().bind(across.widthProperty().subtract(down.widthProperty()));
         tabbed.getChildren().addFirst(new ViewTabs(shell.views(), messages, lifetime));
         lifetime.follow(shell.views().shown(), this::show);
         followPage();

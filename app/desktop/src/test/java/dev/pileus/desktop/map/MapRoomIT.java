@@ -62,8 +62,9 @@ class MapRoomIT {
     }
 
     @Test
-    void cardsStayUntilThePointerLeavesTheMap() {
+    void cardsKeepTheirPlaceAndSizeBesideTheInspector() {
         console.photograph("room-map");
+        assertThat(console.shows("#map-scroll")).isFalse();
         var card = bounds("#card-node3");
 
         console.click("#card-node3");
@@ -74,7 +75,38 @@ class MapRoomIT {
 
         console.robot().moveTo(console.middleOf("#inspector"));
         Desktop.settle();
+        assertThat(bounds("#card-node3")).isEqualTo(card);
+        assertThat(console.shows("#map-scroll")).isTrue();
+
+        Desktop.act(() -> console.shell().selection().select(new Entity.Member("node6")));
+        console.photograph("room-scrolled");
         assertThat(bounds("#card-node6").getMaxX()).isLessThan(bounds("#inspector").getMinX());
+        assertThat(bounds("#card-node3").getWidth()).isCloseTo(card.getWidth(), within(0.01));
+
+        Desktop.act(() -> console.shell().selection().clear());
+        Desktop.settle();
+        assertThat(bounds("#card-node3")).isEqualTo(card);
+    }
+
+    @Test
+    void aDragPastTheSideAndFitReachTheCoveredCards() {
+        select();
+        console.awaitSaid("Safe to reboot?");
+        var map = bounds(".map-stage");
+        assertThat(map.contains(bounds("#card-node6"))).isFalse();
+
+        console.robot().moveTo(console.middleOf("#card-node3")).press(MouseButton.PRIMARY);
+        console.robot()
+                .robotContext()
+                .getMouseRobot()
+                .move(new Point2D(map.getMaxX() + 345, map.getCenterY()));
+        console.robot().release(MouseButton.PRIMARY);
+        Desktop.settle();
+        assertThat(map.contains(bounds("#card-node6"))).isTrue();
+
+        console.click("#map-fit");
+        assertThat(map.contains(bounds("#card-node1"))).isTrue();
+        assertThat(map.contains(bounds("#card-node6"))).isTrue();
     }
 
     @Test
