@@ -96,7 +96,7 @@ final class BalancePreview {
                                             Phase.PROPOSED,
                                             found.headline(),
                                             found.detail(),
-                                            new DrawnMoves(found.moves(), found.memory())));
+                                            DrawnMoves.of(found)));
                         },
                         failure ->
                                 reset(

@@ -1,7 +1,10 @@
 package dev.pileus.desktop.map;
 
+import dev.pileus.model.internal.balance.BalanceProposal;
 import dev.pileus.model.internal.balance.BalanceProposal.Memory;
-import dev.pileus.model.internal.balance.BalanceProposal.Move;
+import dev.pileus.model.internal.maintenance.MaintenanceProgress;
+import dev.pileus.model.internal.maintenance.MaintenanceProgress.Transit;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import java.util.HashMap;
@@ -11,15 +14,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The proposed moves, as the cards of the map look them up.
+/// The proposed or running moves, as the cards of the map look them up.
 final class DrawnMoves {
     static final DrawnMoves NONE = new DrawnMoves(List.of(), Map.of());
 
-    private final Map<InstanceKey, Move> moves = new LinkedHashMap<>();
+    private final Map<InstanceKey, Transit> moves = new LinkedHashMap<>();
     private final Map<String, Memory> memory;
     private final PastMap.Marks marks;
 
-    DrawnMoves(List<Move> proposed, Map<String, Memory> memory) {
+    private DrawnMoves(List<Transit> proposed, Map<String, Memory> memory) {
         this.memory = memory;
         proposed.forEach(move -> moves.put(move.instance(), move));
         var tags = new HashMap<String, Phrase>();
@@ -33,19 +36,31 @@ final class DrawnMoves {
         marks = new PastMap.Marks(tags, moves.keySet());
     }
 
+    static DrawnMoves of(BalanceProposal proposal) {
+        var moves =
+                proposal.moves().stream()
+                        .map(move -> new Transit(move.instance(), move.from(), move.to()));
+        return new DrawnMoves(moves.toList(), proposal.memory());
+    }
+
+    /// Returns these moves or, without any, the migrations of running evacuations and restores.
+    DrawnMoves orRunning(ClusterImage image) {
+        return isEmpty() ? new DrawnMoves(MaintenanceProgress.transits(image), Map.of()) : this;
+    }
+
     boolean isEmpty() {
         return moves.isEmpty();
     }
 
-    Optional<Move> of(InstanceKey instance) {
+    Optional<Transit> of(InstanceKey instance) {
         return Optional.ofNullable(moves.get(instance));
     }
 
-    List<Move> to(String member) {
+    List<Transit> to(String member) {
         return moves.values().stream().filter(move -> move.to().equals(member)).toList();
     }
 
-    private List<Move> from(String member) {
+    private List<Transit> from(String member) {
         return moves.values().stream().filter(move -> move.from().equals(member)).toList();
     }
 

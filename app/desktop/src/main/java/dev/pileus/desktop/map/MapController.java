@@ -250,7 +250,7 @@ public final class MapController {
         }
         cards = CardContent.allOf(image);
         cards.replaceAll((_, card) -> card.marking(failed));
-        facts = new CardFacts(image, moves, texts);
+        facts = new CardFacts(image, moves.orRunning(image), texts);
         impacts = FailureMarks.ofDomains(image);
         expected = ExpectedMember.of(image);
         groupNames = image.groups().stream().map(group -> group.name()).toList();
@@ -359,7 +359,7 @@ public final class MapController {
                                 expected,
                                 lanes.get() == LaneMode.GROUPS ? groupNames : List.of(),
                                 view,
-                                card -> card.dots().size() + moves.to(card.member()).size())
+                                card -> card.dots().size() + facts.moves().to(card.member()).size())
                         .withImpacts(lane ->
                                 lanes.get() == LaneMode.FAILURE_DOMAINS
                                         ? Optional.ofNullable(impacts.get(lane.name()))

@@ -1,5 +1,6 @@
 package dev.pileus.desktop.map;
 
+import dev.pileus.api.MemberStatus;
 import dev.pileus.desktop.map.MapActions.TrayProgress;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.theme.internal.Widgets;
@@ -18,13 +19,14 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /// The card of a member in the maintenance tray: evacuated, evacuating or restoring.
-final class TrayCard extends VBox {
+final class TrayCard extends HBox {
     static final PseudoClass DIFFERS = PseudoClass.getPseudoClass("differs");
 
     private static final PseudoClass LIFTED = PseudoClass.getPseudoClass("lifted");
     private static final PseudoClass SELECTED = PseudoClass.getPseudoClass("selected");
     private static final PseudoClass SILENT = PseudoClass.getPseudoClass("silent");
     private static final double WIDTH = 262;
+    private static final double PADDING = 24;
 
     private final CardTexts texts;
     private final StatusDot dot = new StatusDot();
@@ -34,13 +36,16 @@ final class TrayCard extends VBox {
     private final Label needed;
     private final ChipRow badges = new ChipRow();
     private final InstanceDots dots;
+    private final InstanceDots passing;
+    private final VBox lines = new VBox(2);
     private final HBox dotsRow = new HBox();
     private final ProgressBar progress = new ProgressBar();
     private @Nullable CardContent content;
 
     TrayCard(CardTexts texts, MapColours colours) {
         this.texts = texts;
-        dots = new InstanceDots(WIDTH - 24, 12, colours);
+        dots = new InstanceDots(WIDTH - PADDING, 12, colours);
+        passing = new InstanceDots(WIDTH, InstanceDots.heightFor(3), colours);
         needed = Widgets.label(texts.neededTag(), "needed");
         needed.setMinWidth(USE_PREF_SIZE);
         getStyleClass().add("tray-card");
@@ -65,8 +70,11 @@ final class TrayCard extends VBox {
         dotsRow.setAlignment(Pos.CENTER_LEFT);
         dotsRow.setMinHeight(16);
         dotsRow.setPrefHeight(16);
-        getChildren()
+        lines.getChildren()
                 .addAll(heading, Widgets.row(8, state, Widgets.gap(), needed), dotsRow, progress);
+        lines.setAlignment(Pos.CENTER_LEFT);
+        lines.setMinWidth(WIDTH - PADDING);
+        getChildren().addAll(lines, passing);
     }
 
     /// Fills the card with the data of a member in maintenance.
@@ -95,16 +103,16 @@ final class TrayCard extends VBox {
         pseudoClassStateChanged(SILENT, shown.isMissing());
         Widgets.show(progress, busy.isPresent());
         progress.setProgress(busy.map(TrayProgress::share).orElse(0.0));
-        var withDots = !low && busy.isEmpty() && !shown.dots().isEmpty();
-        Widgets.show(dotsRow, withDots);
-        dots.show(shown.dots(), true);
+        // Widens the card for its name and state, but not for a progress text, which keeps
+        // changing.
+        lines.setPrefWidth(busy.isPresent() ? WIDTH - PADDING : USE_COMPUTED_SIZE);
+        // Lists the instances at the side while they leave or return, where a low tray has room
+        // too.
+        boolean moving = busy.isPresent() || shown.condition() != MemberStatus.EVACUATED;
+        Widgets.show(passing, moving && !shown.dots().isEmpty());
+        Widgets.show(dotsRow, !moving && !low && !shown.dots().isEmpty());
+        (moving ? passing : dots).show(shown.dots(), true);
         setAccessibleText(texts.accessible(shown));
-    }
-
-    /// Widens the card for its name and state, but not for a progress text, which keeps changing.
-    @Override
-    protected double computePrefWidth(double height) {
-        return progress.isVisible() ? WIDTH : Math.max(WIDTH, super.computePrefWidth(height));
     }
 
     Optional<CardContent> content() {
@@ -113,12 +121,14 @@ final class TrayCard extends VBox {
 
     void repaint() {
         dots.repaint();
+        passing.repaint();
     }
 
     /// Marks the member and its instances in a past view of the map where they differ from the
     /// present.
     void showDifference(PastMap.Marks marks) {
         dots.ring(marks.instances());
+        passing.ring(marks.instances());
         pseudoClassStateChanged(
                 DIFFERS, content != null && marks.tags().containsKey(content.member()));
     }

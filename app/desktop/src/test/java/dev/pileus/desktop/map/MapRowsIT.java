@@ -13,6 +13,7 @@ import dev.pileus.desktop.theme.Theme;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.Reachability;
@@ -300,6 +301,37 @@ class MapRowsIT {
         assertThat(window.asked()).endsWith("select default/build, default/mail", "part 2");
         assertThat(window.texts(".instance-ring .row-name"))
                 .containsExactlyInAnyOrder("build", "mail");
+    }
+
+    @Test
+    void anEvacuationShowsItsInstancesOnTheirWay() {
+        Desktop.act(() ->
+                window.actions.underway.put(
+                        "m1", new MapActions.TrayProgress(0.2, "Evacuating m1")));
+        window.show(migrating("Evacuating", "m1", "to \"m2\": rootfs: 42%"));
+        window.photograph("map-rows-evacuating");
+
+        assertThat(window.texts(".tray-card .instance-name"))
+                .containsExactlyInAnyOrder("web", "db", "mail", "queue");
+        assertThat(window.texts("#card-m2 .instance-row:arrives .row-note"))
+                .containsExactly("from m1");
+
+        window.show(migrating("Evacuating", "m2", "to \"m2\""));
+        assertThat(window.texts("#card-m2 .row-name")).containsExactly("web");
+        assertThat(window.shows(".instance-row:arrives")).isFalse();
+
+        window.show(migrating("Restoring", "m2", "from \"m2\""));
+        assertThat(window.texts("#card-m2 .instance-row:leaves .row-note"))
+                .containsExactly("to m1");
+    }
+
+    private static ClusterImage migrating(String status, String location, String direction) {
+        return Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3")
+                .member("m1", "status", status)
+                .running("m1", "db", "mail", "queue")
+                .running(location, "web")
+                .evacuating("m1", "Migrating \"web\" in project \"default\" " + direction)
+                .image();
     }
 
     private void zoom(double factor) {

@@ -7,11 +7,13 @@ import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /// Only notes what the map asks for.
 public final class NotedActions implements MapActions {
+    final Map<String, TrayProgress> underway = new HashMap<>();
     private final List<String> asked = new ArrayList<>();
 
     /// What was asked for, e.g. `select node3`; on the screen's thread.
@@ -78,6 +80,6 @@ public final class NotedActions implements MapActions {
 
     @Override
     public Map<String, TrayProgress> underway() {
-        return Map.of();
+        return underway;
     }
 }

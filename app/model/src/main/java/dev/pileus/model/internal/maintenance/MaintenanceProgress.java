@@ -9,6 +9,7 @@ import dev.pileus.model.internal.forecast.start.MaintenanceForecast;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -25,7 +26,32 @@ public final class MaintenanceProgress {
     private static final Pattern FORM =
             Pattern.compile("(Stopping|Migrating|Starting) \"([^\"]+)\" in project \"([^\"]+)\".*");
 
+    /// Matches the target of a migration. A restore names the source instead.
+    private static final Pattern TARGET = Pattern.compile("\" to \"([^\"]+)\"");
+
     private MaintenanceProgress() {}
+
+    /// An instance on its way from one member to another.
+    public record Transit(InstanceKey instance, String from, String to) {}
+
+    /// Returns the migrations that running evacuations and restores report, until they arrive.
+    public static List<Transit> transits(ClusterImage image) {
+        return image.operations().stream()
+                .filter(operation -> !operation.isFinished())
+                .flatMap(operation -> transit(operation, image).stream())
+                .toList();
+    }
+
+    private static Optional<Transit> transit(Operation operation, ClusterImage image) {
+        var named = TARGET.matcher(operation.text(TEXT));
+        var target = named.find() ? named.group(1) : operation.location();
+        return present(operation)
+                .filter(step -> step.stage() == Stage.MOVING)
+                .flatMap(step -> image.instance(step.instance()))
+                .filter(instance -> !instance.location().equals(target))
+                .map(instance ->
+                        new Transit(InstanceKey.of(instance), instance.location(), target));
+    }
 
     /// Implements [PlanProgress#of].
     public static PlanProgress of(MaintenanceForecast<?> forecast, ClusterImage image) {
