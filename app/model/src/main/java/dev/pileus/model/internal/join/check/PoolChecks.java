@@ -233,12 +233,16 @@ public record PoolChecks(
 
     private Optional<PoolSetup> leftover(StoragePool pool) {
         var content = server.host().at(PoolSetup.folder(pool)).content();
+        boolean lacksOldDisk =
+                expectsData(pool)
+                        && !cluster.capabilities().isShared(pool)
+                        && !PoolSetup.source(own(pool)).isEmpty();
+        var key = lacksOldDisk ? "leftoverWithoutData" : "leftoverFolder";
         return server.host()
                 .directory()
                 .filter(_ ->
                         capabilities().refusesLeftoverPoolFolders() && content != Content.ABSENT)
-                .map(state ->
-                        refused(pool, "leftoverFolder", state + "/" + PoolSetup.folder(pool)));
+                .map(state -> refused(pool, key, state + "/" + PoolSetup.folder(pool)));
     }
 
     private boolean expectsData(StoragePool pool) {

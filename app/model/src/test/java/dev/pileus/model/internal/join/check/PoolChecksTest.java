@@ -135,6 +135,20 @@ class PoolChecksTest {
     }
 
     @Test
+    void asksForTheOldDiskBeforeMakingRoomForANewPool() {
+        var setup =
+                check(
+                        "dir",
+                        former("/srv/data"),
+                        Map.of(),
+                        "path EMPTY xfs /srv/data",
+                        "path EMPTY xfs storage-pools/data");
+
+        assertThat(JoinScene.text(setup.check()))
+                .contains("OBSTACLE", "only not mounted yet", "/var/lib/incus/storage-pools/data");
+    }
+
+    @Test
     void scansNoDatasetThatWasNotThePool() {
         assertThat(check("zfs", former("tank/incus"), Map.of("pool:data:source", "tank")).way())
                 .isEqualTo(PoolSetup.Way.CREATED);
