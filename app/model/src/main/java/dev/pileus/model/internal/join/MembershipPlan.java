@@ -55,9 +55,20 @@ public record MembershipPlan(
         steps = List.copyOf(steps);
     }
 
-    static MembershipPlan refused(MembershipRequest request, List<JoinCheck> checks) {
+    /// Returns a plan that cannot run. The plan file of an interrupted run then tells the obstacle,
+    /// and not that it was tried before.
+    static MembershipPlan refused(
+            MembershipRequest request,
+            List<JoinCheck> checks,
+            Optional<JoinJournal.Entry> earlier) {
+        boolean resumes =
+                earlier.map(JoinJournal.Entry::intent)
+                        .filter(intent ->
+                                intent.replaces() == (request instanceof MembershipRequest.Replace)
+                                        && intent.target().equals(request.target()))
+                        .isPresent();
         return new MembershipPlan(
-                request, checks, Optional.empty(), Optional.empty(), List.of(), false);
+                request, checks, Optional.empty(), Optional.empty(), List.of(), resumes);
     }
 
     /// Returns where each instance and volume comes back from, the worst first. That is unknown,

@@ -59,14 +59,14 @@ final class MembershipPlanner {
     /// @throws dev.pileus.model.change.StepPlan.FailedException if the cluster, the server, the
     ///   backups or the journal cannot be read
     static MembershipPlan plan(MembershipRequest request, Sources sources, ClusterImage known) {
+        var earlier =
+                JoinJournal.of(sources.book().directory(), known, request.target().name()).read();
         var obstacle = ClusterChecks.obstacle(known);
         if (obstacle.isPresent()) {
-            return MembershipPlan.refused(request, List.of(obstacle.get()));
+            return MembershipPlan.refused(request, List.of(obstacle.get()), earlier);
         }
         var server = request.target().server();
-        JoinJournal.of(sources.book().directory(), known, request.target().name())
-                .read()
-                .filter(entry -> entry.stage() == Stage.JOINING)
+        earlier.filter(entry -> entry.stage() == Stage.JOINING)
                 .ifPresent(_ -> JoinRun.awaitEarlierJoin(server, sources));
         return new MembershipPlanner(
                         request,
@@ -93,12 +93,12 @@ final class MembershipPlanner {
         }
         checkMember();
         if (checks.stream().anyMatch(JoinCheck::isObstacle)) {
-            return MembershipPlan.refused(request, checks);
+            return MembershipPlan.refused(request, checks, earlier);
         }
         var server = request.target().server();
         try (var opened = server.open(sources)) {
             return IdentityChecks.standing(server, opened.server(), cluster)
-                    .map(obstacle -> MembershipPlan.refused(request, List.of(obstacle)))
+                    .map(obstacle -> MembershipPlan.refused(request, List.of(obstacle), earlier))
                     .orElseGet(() -> beforeJoin(opened));
         }
     }
