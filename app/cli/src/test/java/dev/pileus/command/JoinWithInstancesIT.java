@@ -1,7 +1,9 @@
 package dev.pileus.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import dev.pileus.api.MemberStatus;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.Incus6Cluster;
@@ -13,6 +15,7 @@ import dev.pileus.testkit.RealIncus;
 import dev.pileus.testkit.RealIncus6;
 import dev.pileus.testkit.RealLxd;
 import dev.pileus.testkit.RealPileus;
+import dev.pileus.testkit.SshBastion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +33,7 @@ class JoinWithInstancesIT {
     void onIncus() throws IOException {
         try (var cluster = IncusCluster.start(OPTIONS)) {
             joins(cluster);
+            joinsAndReplacesOverSsh(cluster);
         }
     }
 
@@ -114,6 +118,30 @@ class JoinWithInstancesIT {
         assertThat(site.client("storage volume get default data user.kept --target lone"))
                 .isEqualTo("yes");
         assertThat(site.client("config show web --expanded")).contains("network: lan");
+    }
+
+    private void joinsAndReplacesOverSsh(RealCluster cluster) throws IOException {
+        var site = new JoinSite(cluster, home);
+        cluster.startNewcomer("far");
+        try (var _ = new SshBastion(cluster)) {
+            var request = " far --server ssh://" + SshBastion.HOST + cluster.socket("far");
+            assertThat(site.plan(0, "join" + request))
+                    .contains("Routes to the members")
+                    .doesNotContain("Not checked");
+            site.apply(0);
+
+            // The cluster never lists an evacuated member as offline.
+            site.client("cluster evacuate --force far");
+            await("three voters")
+                    .atMost(JoinSite.PATIENCE)
+                    .until(() ->
+                            cluster.clusterMembers().stream()
+                                    .allMatch(member -> member.roles().contains("database")));
+            cluster.reinstall("far");
+            site.plan(0, "replace" + request);
+            site.apply(0);
+        }
+        assertThat(cluster.clusterMember("far").condition()).isEqualTo(MemberStatus.ONLINE);
     }
 
     private static void populate(JoinSite site) {

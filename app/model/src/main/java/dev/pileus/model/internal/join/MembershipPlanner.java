@@ -3,7 +3,9 @@ package dev.pileus.model.internal.join;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.MemberUpdate;
 import dev.pileus.api.StoragePool.NewStoragePool;
+import dev.pileus.base.internal.Retry;
 import dev.pileus.client.Endpoint;
+import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.internal.backup.restore.BackupLocation;
 import dev.pileus.model.internal.join.check.ClusterChecks;
@@ -27,7 +29,9 @@ import dev.pileus.model.internal.join.run.JoinRun;
 import dev.pileus.model.internal.join.run.MembershipTasks;
 import dev.pileus.model.internal.join.server.ServerSurvey;
 import dev.pileus.model.internal.planning.Sources;
+import dev.pileus.model.internal.state.HiddenOutages;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,8 +60,8 @@ final class MembershipPlanner {
 
     /// Reads the cluster anew, since a view of it may predate an earlier attempt; blocks.
     ///
-    /// @throws dev.pileus.model.change.StepPlan.FailedException if the cluster, the server, the
-    ///   backups or the journal cannot be read
+    /// @throws FailedException if the cluster, the server, the backups or the journal cannot be
+    ///   read
     static MembershipPlan plan(MembershipRequest request, Sources sources, ClusterImage known) {
         var earlier =
                 JoinJournal.of(sources.book().directory(), known, request.target().name()).read();
@@ -68,11 +72,29 @@ final class MembershipPlanner {
         var server = request.target().server();
         earlier.filter(entry -> entry.stage() == Stage.JOINING)
                 .ifPresent(_ -> JoinRun.awaitEarlierJoin(server, sources));
-        return new MembershipPlanner(
-                        request,
-                        sources,
-                        ServerSurvey.freshImage(sources.connection().api(), sources.clock()))
-                .plan();
+        return new MembershipPlanner(request, sources, readCluster(request, sources)).plan();
+    }
+
+    /// An evacuated member is never listed as offline, so it must stay silent for the offline
+    /// threshold before it is replaced.
+    private static ClusterImage readCluster(MembershipRequest request, Sources sources) {
+        var api = sources.connection().api();
+        var first = ServerSurvey.freshImage(api, sources.clock());
+        if (request instanceof MembershipRequest.Join
+                || !HiddenOutages.undated(first).contains(request.target().name())) {
+            return first;
+        }
+        try {
+            return HiddenOutages.await(
+                    first,
+                    pause -> {
+                        Retry.pause(pause);
+                        return ServerSurvey.freshImage(api, sources.clock());
+                    });
+        } catch (InterruptedException cancelled) {
+            Thread.currentThread().interrupt();
+            throw new FailedException(Phrase.of("plan.stopped"));
+        }
     }
 
     private MembershipPlan plan() {
