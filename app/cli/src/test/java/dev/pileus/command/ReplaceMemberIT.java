@@ -74,12 +74,15 @@ class ReplaceMemberIT {
         var request =
                 "replace m3 --server " + site.socket("m3") + " --from " + home.resolve("backups");
         cluster.launch("mail", "m3");
+        site.client("init busybox scratch --target m3");
         site.client("storage volume create default spool --target m3");
         site.client("storage volume attach default spool mail spool /spool");
         cluster.client("exec", "mail", "--", "sh", "-c", "echo saved > /spool/letter");
         site.pileus(
                 0,
                 "backup run --connect " + site.socket("m1") + " --to " + home.resolve("backups"));
+        // The backup holds only an earlier instance of this name.
+        site.client("delete scratch");
         cluster.launch("scratch", "m3");
         cluster.launch("bereft", "m3", "-s", "files");
         site.client("storage volume create default cache --target m3");

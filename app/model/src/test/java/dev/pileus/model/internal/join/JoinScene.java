@@ -134,6 +134,7 @@ public final class JoinScene {
                 "default",
                 RootDisks.pool(guest.instance()),
                 guest.name(),
+                "uuid-" + guest.name(),
                 DataItem.Power.RUNNING,
                 List.of(),
                 guest.instance(),

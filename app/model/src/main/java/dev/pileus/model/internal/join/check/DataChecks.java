@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /// Checks that the cluster can take in all that a server's disks hold, since a recovery imports
 /// everything or nothing.
@@ -77,7 +76,7 @@ public record DataChecks(
                         .filter(entry -> entry.origin() != Origin.NOWHERE)
                         .map(DataReturn::item)
                         .toList();
-        named(returning, item -> !canRun(server, item.instance()))
+        named(returning, item -> !canRun(server, item))
                 .ifPresent(names -> checks.add(DATA.obstacle("cannotRun", names)));
         if (data.stream().anyMatch(entry -> entry.origin() == Origin.SHARED)
                 && cluster.member(member)
@@ -101,11 +100,21 @@ public record DataChecks(
                 .map(ClusterMember::serverName);
     }
 
-    private static boolean canRun(ClusterImage server, @Nullable Instance instance) {
-        return instance == null
-                || (server.server().environment().architectures().contains(instance.architecture())
-                        && (!instance.isVirtualMachine()
-                                || server.server().environment().driver().contains("qemu")));
+    /// Judges by the member's architecture, since servers do not tell that of a dead member's
+    /// instance.
+    private boolean canRun(ClusterImage server, DataItem item) {
+        var host = server.server().environment();
+        var listed =
+                cluster.instance(item.key())
+                        .filter(instance ->
+                                item.type() == DataItem.Type.INSTANCE
+                                        && instance.location().equals(member));
+        return listed.isEmpty()
+                || (cluster.member(member)
+                                .filter(old ->
+                                        !host.architectures().contains(old.member().architecture()))
+                                .isEmpty()
+                        && (!listed.get().isVirtualMachine() || host.driver().contains("qemu")));
     }
 
     private Optional<JoinCheck> namesake(DataItem item, boolean isRecorded) {

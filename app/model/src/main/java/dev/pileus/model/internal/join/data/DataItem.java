@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// drops.
 ///
 /// @param pool empty if the cluster does not tell an instance's pool
+/// @param uuid an instance's; empty if it is unknown
 /// @param instance null unless its configuration could be read
 /// @param volume null unless it is a custom volume that had a record
 public record DataItem(
@@ -27,6 +28,7 @@ public record DataItem(
         String project,
         String pool,
         String name,
+        String uuid,
         Power power,
         List<Snapshot> snapshots,
         @Nullable Instance instance,
@@ -50,7 +52,7 @@ public record DataItem(
     public record Snapshot(String name, String description, @Nullable Instant expiresAt) {}
 
     public DataItem {
-        Stream.of(type, project, pool, name, power).forEach(Objects::requireNonNull);
+        Stream.of(type, project, pool, name, uuid, power).forEach(Objects::requireNonNull);
         snapshots = List.copyOf(snapshots);
     }
 
@@ -67,6 +69,7 @@ public record DataItem(
                 found.project(),
                 found.pool(),
                 found.name(),
+                "",
                 Power.STOPPED,
                 List.of(),
                 null,
@@ -94,6 +97,10 @@ public record DataItem(
 
     /// Returns what tells the item from a namesake; empty without a record.
     public Optional<DataIdentity> identity() {
+        if (!uuid.isEmpty()) {
+            return Optional.of(
+                    new DataIdentity(DataIdentity.Kind.INSTANCE, project + "/" + name, uuid));
+        }
         return Optional.ofNullable(instance)
                 .map(DataIdentity::of)
                 .or(() -> Optional.ofNullable(volume).map(saved -> DataIdentity.of(pool, saved)));
@@ -106,8 +113,7 @@ public record DataItem(
 
     /// Returns whether an instance of this name has another UUID than the saved one.
     public boolean isOtherThan(Instance found) {
-        var saved = instance == null ? "" : instance.volatileKey("volatile.uuid");
-        return !saved.isEmpty() && !List.of("", saved).contains(found.volatileKey("volatile.uuid"));
+        return !uuid.isEmpty() && !List.of("", uuid).contains(found.volatileKey("volatile.uuid"));
     }
 
     /// Returns whether this is an instance that may attach a volume. Without its record, the
@@ -131,10 +137,10 @@ public record DataItem(
     }
 
     public DataItem withoutRecord() {
-        return new DataItem(type, project, pool, name, Power.STOPPED, List.of(), null, null);
+        return new DataItem(type, project, pool, name, "", Power.STOPPED, List.of(), null, null);
     }
 
     DataItem with(Power other) {
-        return new DataItem(type, project, pool, name, other, snapshots, instance, volume);
+        return new DataItem(type, project, pool, name, uuid, other, snapshots, instance, volume);
     }
 }

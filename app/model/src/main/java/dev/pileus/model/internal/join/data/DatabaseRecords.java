@@ -38,16 +38,21 @@ record DatabaseRecords(ServerApi server, String member) {
         return Optional.of(new OwnKeys(values));
     }
 
-    /// Returns the instances that were last recorded as running.
-    Optional<List<InstanceKey>> running() {
+    /// Returns the value of one key for each instance that has it.
+    Optional<Map<InstanceKey, String>> values(String key) {
         return select(
-                        List.of("p.name", "i.name"),
+                        List.of("p.name", "i.name", "c.value"),
 """
 instances i JOIN projects p ON p.id = i.project_id JOIN nodes n ON n.id = i.node_id
-JOIN instances_config c ON c.instance_id = i.id AND c.key = 'volatile.last_state.power' AND c.value = 'RUNNING'
-""")
+JOIN instances_config c ON c.instance_id = i.id AND c.key = '%s'
+"""
+                                .formatted(key))
                 .map(rows ->
-                        rows.stream().map(row -> new InstanceKey(row.get(0), row.get(1))).toList());
+                        rows.stream()
+                                .collect(
+                                        Collectors.toMap(
+                                                row -> new InstanceKey(row.get(0), row.get(1)),
+                                                List::getLast)));
     }
 
     /// Returns the snapshots by project, pool and name of their owner. The pool of an instance is

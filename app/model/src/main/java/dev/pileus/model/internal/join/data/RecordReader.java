@@ -112,12 +112,14 @@ public final class RecordReader {
     }
 
     private List<DataItem> instances(Map<List<String>, List<DataItem.Snapshot>> snapshots) {
-        var running = database.running();
+        var powers = database.values(Instance.LAST_POWER);
+        var uuids = database.values("volatile.uuid").orElse(Map.of());
         var items = new ArrayList<DataItem>();
         for (var instance : member.isEmpty() ? image.instances() : image.instancesOn(member)) {
             var power =
-                    running.filter(_ -> !member.isEmpty())
-                            .map(keys -> power(keys.contains(InstanceKey.of(instance))))
+                    powers.filter(_ -> !member.isEmpty())
+                            .map(values ->
+                                    power("RUNNING".equals(values.get(InstanceKey.of(instance)))))
                             .orElseGet(() -> listedPower(instance));
             items.add(
                     new DataItem(
@@ -125,6 +127,9 @@ public final class RecordReader {
                             instance.project(),
                             pool(instance),
                             instance.name(),
+                            uuids.getOrDefault(
+                                    InstanceKey.of(instance),
+                                    instance.volatileKey("volatile.uuid")),
                             power,
                             snapshots.getOrDefault(
                                     List.of(instance.project(), "", instance.name()), List.of()),
@@ -134,7 +139,7 @@ public final class RecordReader {
         return items;
     }
 
-    /// Older servers list only the name and the type of a dead member's instance.
+    /// Incus and LXD list only the name and the type of a dead member's instance.
     private static boolean isDescribed(Instance instance) {
         return !instance.expandedDevices().isEmpty();
     }
@@ -177,6 +182,7 @@ public final class RecordReader {
                                 volume.project(),
                                 pool,
                                 volume.name(),
+                                "",
                                 DataItem.Power.STOPPED,
                                 snapshots.getOrDefault(
                                         List.of(volume.project(), pool, volume.name()), List.of()),

@@ -154,9 +154,8 @@ public final class MembershipTasks {
             return settings().map(ItemSettings::expected).toList();
         }
 
-        /// Returns the lost volumes that must exist for the import. The older servers, which do not
-        /// describe a dead member's instances, fail at one, and LXD 5.0 then cannot repeat the
-        /// import.
+        /// Returns the lost volumes that must exist for the import by Incus or LXD. Some versions
+        /// fail at a missing one, and LXD 5.0 then cannot repeat the import.
         private Stream<DataItem> standIns() {
             var undescribed =
                     run.intent().from(Origin.DISK).stream()
