@@ -378,6 +378,7 @@ final class LiveConsole extends TestWindow {
     void dismissNotices() {
         Desktop.act(() -> console.shell().notices().clear());
         Desktop.settle();
+        Desktop.settle();
     }
 
     /// Waits until the image of the cluster has a member in a condition.

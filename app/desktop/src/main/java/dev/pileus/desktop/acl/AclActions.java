@@ -12,7 +12,6 @@ import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.request.ConfigChange;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
-import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -127,7 +126,7 @@ public final class AclActions {
             List<AclTarget> targets,
             Function<AclTarget, ConfigChange> request) {
         if (targets.isEmpty()) {
-            context.shell().tell(Tone.NEUTRAL, Phrase.of(texts + "none"));
+            context.shell().hint(Phrase.of(texts + "none"));
             return;
         }
         context.<ConfigChange>ask(

@@ -117,7 +117,7 @@ public record ClusterContext(
                         actions.hindrance(action, entity)
                                 .ifPresent(reason -> {
                                     press.consume();
-                                    shell.tell(Tone.CAUTION, reason);
+                                    shell.hint(reason);
                                 }));
         return button;
     }

@@ -29,7 +29,6 @@ import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
-import dev.pileus.model.text.Tone;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -243,7 +242,7 @@ final class VolumeTab {
     /// @param snapshots the snapshot names to choose from
     private void ask(Kind kind, String pool, StorageVolume volume, List<String> snapshots) {
         if (kind.isOfSnapshot() && snapshots.isEmpty()) {
-            context.shell().tell(Tone.CAUTION, Phrase.of("instances.snapshots.none"));
+            context.shell().hint(Phrase.of("instances.snapshots.none"));
             return;
         }
         context.<VolumeRequest>ask(

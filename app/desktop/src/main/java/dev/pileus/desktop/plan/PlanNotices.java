@@ -4,9 +4,12 @@ import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.desktop.shell.WindowNotice.Choice.Role;
+import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.internal.expected.Recheck;
 import dev.pileus.model.internal.steps.RunResult;
+import dev.pileus.model.repair.DatabaseRepair;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -15,6 +18,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import javafx.beans.value.ObservableValue;
 
 /// Shows the outcomes of changes as notices. A notice keeps its Undo button until the undo starts,
 /// so cancelling the undo's dialog does not remove it. FX thread only.
@@ -22,6 +26,7 @@ final class PlanNotices {
     private final Shell shell;
     private final RunningPlans running;
     private final Lifetime lifetime;
+    private final NoticeCauses causes;
 
     /// The notices whose follow-up action, such as Undo, was clicked but has not started, by the
     /// changed entity.
@@ -31,17 +36,33 @@ final class PlanNotices {
     ///
     /// @param lifetime ends when the cluster is no longer shown; the notices' buttons then do
     ///   nothing
-    PlanNotices(Shell shell, RunningPlans running, Lifetime lifetime) {
+    PlanNotices(
+            Shell shell,
+            RunningPlans running,
+            ObservableValue<ClusterImage> image,
+            Lifetime lifetime) {
         this.shell = shell;
         this.running = running;
         this.lifetime = lifetime;
+        causes = new NoticeCauses(shell.notices());
+        lifetime.follow(image, causes::observe);
     }
 
     /// The outcome of a change, with the callbacks for the buttons of its notice.
     ///
     /// @param follow runs or proposes the outcome's follow-up
     /// @param details shows the outcome in the dialog
-    record Report(PlanJob job, RunResult result, Consumer<FollowUp> follow, Runnable details) {}
+    record Report(
+            PlanJob job,
+            PlannedChange change,
+            RunResult result,
+            Consumer<FollowUp> follow,
+            Runnable details) {}
+
+    /// Removes the notices of earlier attempts at a change.
+    void succeeded(PlannedChange change) {
+        causes.succeeded(change);
+    }
 
     void tell(Report report) {
         shell.tell(notice(report));
@@ -94,7 +115,13 @@ final class PlanNotices {
                                 outcome.isDone() ? () -> follow(report, next.run()) : next.run()))
                 .ifPresent(choices::add);
         choices.add(WindowNotice.Choice.details(whileShown(report.details())));
-        return new WindowNotice(tone(report.result()), outcome.summary(), choices);
+        var notice = new WindowNotice(tone(report.result()), outcome.summary(), choices);
+        if (!outcome.isDone()) {
+            causes.untilSuccess(notice, report.change());
+        } else if (report.change() instanceof DatabaseRepair repair) {
+            causes.untilRemoved(notice, repair.lostMembers());
+        }
+        return notice;
     }
 
     private WindowNotice.Choice choice(Phrase title, Role role, Runnable work) {

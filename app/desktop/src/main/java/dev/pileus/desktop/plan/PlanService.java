@@ -82,7 +82,7 @@ public final class PlanService {
         this.runner = PlanRunner.of(connection);
         this.refresh = refresh;
         this.lifetime = lifetime;
-        this.notices = new PlanNotices(shell, running, lifetime);
+        this.notices = new PlanNotices(shell, running, cluster.image(), lifetime);
     }
 
     /// Returns what a form reads a request's needs from.
@@ -326,6 +326,7 @@ public final class PlanService {
         refresh.run();
         endListeners.forEach(listener -> listener.accept(plan.job().subject()));
         if (result.outcome().isDone()) {
+            notices.succeeded(plan.run().original());
             successListeners.forEach(listener -> listener.accept(plan.run().original()));
         }
         if (!(shell.dialog().get().orElse(null) instanceof PlanDialog dialog
@@ -337,6 +338,7 @@ public final class PlanService {
     private PlanNotices.Report report(PlanJob job, PlanRun ended) {
         return new PlanNotices.Report(
                 job,
+                ended.original(),
                 ended.status().get().result().orElseThrow(),
                 next -> follow(job, next),
                 () -> show(job, Optional.of(ended)));

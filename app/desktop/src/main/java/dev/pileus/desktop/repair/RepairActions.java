@@ -46,7 +46,6 @@ public final class RepairActions {
 
     /// Shows the plan of a repair, which needs no readable cluster.
     public static void propose(StepPlan plan, ClusterContext context) {
-        // The notice about the unreadable cluster would cover the progress in the folded pane.
         context.shell().activityOpen().set(true);
         context.plans().propose(new Entity.Cluster(""), () -> plan);
     }

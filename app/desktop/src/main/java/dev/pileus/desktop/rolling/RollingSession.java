@@ -54,6 +54,7 @@ final class RollingSession {
     private final RollingContext context;
     private final Supplier<RollingControl> factory;
     private final AtomicBoolean refreshQueued = new AtomicBoolean();
+    private Optional<WindowNotice> pause = Optional.empty();
     private volatile @Nullable RollingControl control;
     private volatile boolean closed;
     private boolean opened;
@@ -259,6 +260,9 @@ final class RollingSession {
         var now = runner.state();
         if (!now.equals(before)) {
             run.set(now);
+            if (now.flatMap(RunState::hold).isEmpty()) {
+                forgetPause();
+            }
             before.filter(RollingSession::isDriven)
                     .ifPresent(earlier -> now.ifPresent(later -> announce(earlier, later)));
         }
@@ -280,9 +284,17 @@ final class RollingSession {
         }
         var now = context.shell().messages().get().moments().now();
         var first = new RunSummary(later).remarks(now).getFirst();
-        tell(
-                otherHold ? Tone.CAUTION : first.tone(),
-                otherHold ? Phrase.of("rolling.paused", first.headline()) : first.headline());
+        forgetPause();
+        if (otherHold) {
+            pause = Optional.of(tell(Tone.CAUTION, Phrase.of("rolling.paused", first.headline())));
+        } else {
+            tell(first.tone(), first.headline());
+        }
+    }
+
+    private void forgetPause() {
+        pause.ifPresent(context.shell().notices()::remove);
+        pause = Optional.empty();
     }
 
     private boolean isShown() {
@@ -294,12 +306,14 @@ final class RollingSession {
                 .isPresent();
     }
 
-    private void tell(Tone tone, Phrase text) {
+    private WindowNotice tell(Tone tone, Phrase text) {
         var views = context.shell().views();
         var show =
                 new WindowNotice.Choice(
                         Phrase.of("rolling.show"), () -> views.show(View.Place.ROLLING));
-        context.shell().tell(new WindowNotice(tone, text, isShown() ? List.of() : List.of(show)));
+        var notice = new WindowNotice(tone, text, isShown() ? List.of() : List.of(show));
+        context.shell().tell(notice);
+        return notice;
     }
 
     /// Closes the runner, so that this console stops executing the run. Blocks; may be called on

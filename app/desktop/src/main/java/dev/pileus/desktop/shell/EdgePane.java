@@ -2,6 +2,8 @@ package dev.pileus.desktop.shell;
 
 import dev.pileus.desktop.shell.ShellWindow.PaneSizes;
 import javafx.beans.property.ReadOnlyDoubleProperty;
+import javafx.beans.property.ReadOnlyDoubleWrapper;
+import javafx.geometry.Insets;
 import javafx.geometry.Orientation;
 import javafx.scene.control.SplitPane;
 import javafx.scene.input.MouseEvent;
@@ -19,7 +21,9 @@ final class EdgePane {
     private final SplitPane split;
     private final Region pane;
     private final double least;
+    private final ReadOnlyDoubleWrapper nominal = new ReadOnlyDoubleWrapper();
     private double size;
+    private double reserved;
     private boolean folded;
     private boolean dragging;
 
@@ -38,6 +42,19 @@ final class EdgePane {
     /// Returns the chosen width or height in pixels, also while the pane is hidden or folded.
     double size() {
         return size;
+    }
+
+    /// Returns the size in pixels that the pane has while nothing is reserved.
+    ReadOnlyDoubleProperty nominalSize() {
+        return nominal.getReadOnlyProperty();
+    }
+
+    /// Keeps the lowest pixels of a pane at the lower edge empty. The pane grows only if its
+    /// content would otherwise be smaller than its least size.
+    void reserve(double height) {
+        reserved = height;
+        pane.setPadding(new Insets(0, 0, height, 0));
+        place();
     }
 
     boolean isShown() {
@@ -91,6 +108,10 @@ final class EdgePane {
         // The activity pane's default height would leave a low window too little room for the view.
         boolean usual = !isAcross() && size == PaneSizes.USUAL.activityHeight();
         double shown = folded ? FOLDED : Math.min(size, length * (usual ? 0.25 : LARGEST_SHARE));
+        nominal.set(shown);
+        if (reserved > 0) {
+            shown = Math.max(shown, (folded ? FOLDED : least) + reserved);
+        }
         limit(shown, shown);
         split.setDividerPosition(0, 1 - shown / length);
     }

@@ -75,8 +75,12 @@ final class FrameController {
         lifetime.follow(shell.activity(), content -> bottom.show(content.isPresent()));
         lifetime.follow(shell.activityOpen(), open -> bottom.fold(!open));
         var notices =
-                new NoticeStack(shell.noticeBoard(), activity.heightProperty(), messages, lifetime);
+                new NoticeStack(shell.noticeBoard(), bottom.nominalSize(), messages, lifetime);
         centre.getChildren().add(notices);
+        // The height changes during a layout pass, which would drop the request for another.
+        lifetime.follow(
+                notices.neededHeight(),
+                height -> FxThread.later(() -> bottom.reserve(height.doubleValue())));
         shell.noticeBoard().holdWhile(() -> notices.isHover() || shell.dialog().get().isPresent());
     }
 

@@ -23,6 +23,7 @@ final class NoticeBoard {
     private final PauseTransition timer = new PauseTransition(javafx.util.Duration.seconds(12));
     private final Set<WindowNotice> ofCluster = new HashSet<>();
     private Optional<WindowNotice> success = Optional.empty();
+    private Optional<WindowNotice> hint = Optional.empty();
     private BooleanSupplier held = () -> false;
 
     NoticeBoard() {
@@ -61,7 +62,7 @@ final class NoticeBoard {
         }
         timer.stop();
         success = Optional.empty();
-        var successes = all.stream().filter(NoticeBoard::isSuccess).toList();
+        var successes = all.stream().filter(this::timesOut).toList();
         successes.stream().limit(Math.max(0, successes.size() - REMEMBERED)).forEach(all::remove);
         update();
     }
@@ -78,7 +79,7 @@ final class NoticeBoard {
     void tell(WindowNotice notice, boolean aboutCluster) {
         all.removeIf(old ->
                 old.equals(notice)
-                        || (isSuccess(old)
+                        || (timesOut(old)
                                 && old.choices().stream()
                                         .allMatch(one -> one.role() == Role.DETAILS)));
         all.add(notice);
@@ -87,9 +88,17 @@ final class NoticeBoard {
         }
     }
 
+    /// Shows a notice in place of the previous hint, for as long as a success is shown.
+    void hint(WindowNotice notice) {
+        hint.ifPresent(this::dismiss);
+        hint = Optional.of(notice);
+        tell(notice, false);
+    }
+
     /// Puts the name of the cluster that is being left before its visible notices, and removes
     /// their buttons. The next cluster may have members and instances of the same names.
     void leaveCluster(String name) {
+        hint.ifPresent(this::dismiss);
         var visible = shown.reversed().stream().filter(ofCluster::contains).toList();
         all.removeAll(Set.copyOf(ofCluster));
         visible.forEach(notice -> all.add(notice.from(name)));
@@ -98,7 +107,7 @@ final class NoticeBoard {
     private void changed(ListChangeListener.Change<? extends WindowNotice> change) {
         while (change.next()) {
             for (var added : change.getAddedSubList()) {
-                if (isSuccess(added)) {
+                if (timesOut(added)) {
                     success = Optional.of(added);
                     timer.playFromStart();
                 }
@@ -111,7 +120,7 @@ final class NoticeBoard {
         ofCluster.retainAll(all);
         var wanted =
                 all.reversed().stream()
-                        .filter(notice -> !isSuccess(notice) || success.equals(Optional.of(notice)))
+                        .filter(notice -> !timesOut(notice) || success.equals(Optional.of(notice)))
                         .distinct()
                         .toList();
         if (!shown.equals(wanted)) {
@@ -119,7 +128,8 @@ final class NoticeBoard {
         }
     }
 
-    private static boolean isSuccess(WindowNotice notice) {
-        return notice.tone() == Tone.OK;
+    /// Returns whether a notice is hidden after a while: a success, or the newest hint.
+    boolean timesOut(WindowNotice notice) {
+        return notice.tone() == Tone.OK || hint.equals(Optional.of(notice));
     }
 }

@@ -12,14 +12,16 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import javafx.beans.property.ReadOnlyDoubleWrapper;
 import javafx.beans.value.ObservableValue;
+import javafx.geometry.Pos;
 import javafx.scene.control.Button;
-import javafx.scene.control.Label;
 import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
-/// Lays the notices over the activity pane, so that they neither move nor cover the view. Shows as
-/// many as fit there; a button shows the others, which may then cover the view.
+/// Stacks the notices at the lower edge: the newest in full, and as many others as fit. A button
+/// shows the rest, which may then cover the view.
 final class NoticeStack extends Region {
     private static final int MOST = 3;
     private static final double GAP = 4;
@@ -31,6 +33,10 @@ final class NoticeStack extends Region {
     private static final double MORE_WIDTH = 56;
     private static final double LEAST_HEIGHT = 36;
 
+    /// The largest share of the height that a notice takes until the stack is expanded.
+    private static final double LARGEST_SHARE = 0.4;
+
+    private final ReadOnlyDoubleWrapper needed = new ReadOnlyDoubleWrapper();
     private final NoticeBoard board;
     private final Messages messages;
     private final ObservableValue<Number> allowed;
@@ -40,7 +46,7 @@ final class NoticeStack extends Region {
 
     /// Creates the overlay that displays the notices of `board`.
     ///
-    /// @param allowed the height in pixels at the lower edge that the notices may take
+    /// @param allowed the height in pixels at the lower edge that several notices may take
     NoticeStack(
             NoticeBoard board,
             ObservableValue<Number> allowed,
@@ -64,6 +70,12 @@ final class NoticeStack extends Region {
         lifetime.follow(allowed, _ -> FxThread.later(this::requestLayout));
     }
 
+    /// Returns the height in pixels to keep empty for the notices. It is 0 for a short one that
+    /// times out, so that an ordinary success does not resize anything.
+    ObservableValue<Number> neededHeight() {
+        return needed.getReadOnlyProperty();
+    }
+
     private void draw() {
         expanded &= !board.shown().isEmpty();
         bars = board.shown().stream().map(this::bar).toList();
@@ -77,9 +89,10 @@ final class NoticeStack extends Region {
                 Math.max(
                         LEAST_HEIGHT,
                         (expanded ? getHeight() : allowed.getValue().doubleValue()) - 2 * GAP);
+        double tallest = Math.max(room, Math.floor(getHeight() * LARGEST_SHARE));
         double width = getWidth() - LEFT - RIGHT;
         boolean crowded =
-                expanded || fitting(width, room).size() < bars.size() || isCut(width, room);
+                expanded || fitting(width, room).size() < bars.size() || isCut(width, tallest);
         double left = crowded ? LEFT + MORE_WIDTH : LEFT;
         width = getWidth() - left - RIGHT;
         var placed = fitting(width, room);
@@ -87,12 +100,17 @@ final class NoticeStack extends Region {
         for (var bar : bars.reversed()) {
             bar.setVisible(placed.contains(bar));
             if (bar.isVisible()) {
-                double height = Math.min(room, height(bar, width));
+                double height = Math.min(tallest, height(bar, width));
                 bar.resizeRelocate(left, bottom - height, width, height);
                 bottom -= height + GAP;
             }
         }
         showMore(crowded, placed);
+        if (!expanded) {
+            double used = getHeight() - bottom;
+            boolean brief = board.shown().stream().allMatch(board::timesOut);
+            needed.set(brief && used <= room + 2 * GAP ? 0 : used);
+        }
     }
 
     private void showMore(boolean wanted, List<Region> placed) {
@@ -135,14 +153,15 @@ final class NoticeStack extends Region {
 
     private Region bar(WindowNotice notice) {
         var text = Widgets.wrapped(messages.text(ErrorTexts.reason(notice.text())));
-        Widgets.stretch(text);
-        var bar = Widgets.row(8, text);
+        var lines = new VBox(text);
+        lines.setAlignment(Pos.CENTER_LEFT);
+        Widgets.stretch(lines);
+        var bar = Widgets.row(8, lines);
         bar.getStyleClass().add("notice");
         ToneStyle.paint(bar, notice.tone());
-        var request = new Label(ErrorTexts.request(notice.text()));
+        var request = Widgets.wrapped(ErrorTexts.request(notice.text()), "request");
         if (!request.getText().isEmpty()) {
-            request.getStyleClass().add("request");
-            bar.getChildren().add(request);
+            lines.getChildren().add(request);
         }
         for (var choice : notice.choices()) {
             bar.getChildren().add(button(notice, choice));

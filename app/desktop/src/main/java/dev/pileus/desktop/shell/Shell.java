@@ -80,7 +80,7 @@ public final class Shell {
         this.actions = actions;
         this.selection = selection;
         this.messages = new ReadOnlyObjectWrapper<>(new Messages(language, clock));
-        actions.whenHindered(why -> tell(WindowNotice.of(Tone.CAUTION, why)));
+        actions.whenHindered(this::hint);
         var forever = new Lifetime();
         search.add(new ActionSource(this), forever);
         search.add(new ViewSource(views), forever);
@@ -239,6 +239,11 @@ public final class Shell {
     /// Returns the notice that stays in reach while a dialog is open.
     public ObjectProperty<Optional<WindowNotice>> banner() {
         return banner;
+    }
+
+    /// Shows for a while why a click or a key has had no effect.
+    public void hint(Phrase reason) {
+        noticeBoard.hint(WindowNotice.of(Tone.CAUTION, reason));
     }
 
     /// Shows a notice that consists of one text.

@@ -118,6 +118,8 @@ class NoticesIT {
         assertThat(bounds("#view")).isEqualTo(view);
         assertThat(shownBounds()).hasSize(3).noneMatch(view::intersects);
         assertThat(console.says("+3")).isTrue();
+        var pane = bounds(".activity-place > *");
+        assertThat(shownBounds()).noneMatch(pane::intersects);
 
         console.click("#notices-more");
         assertThat(shownBounds()).hasSize(6);
@@ -133,7 +135,7 @@ class NoticesIT {
     }
 
     @Test
-    void stayWithinAFoldedActivityPane() {
+    void showALongErrorInFullBelowAFoldedActivityPane() {
         Desktop.act(() -> console.shell().activityOpen().set(false));
         tell(WindowNotice.of(Tone.DANGER, Phrase.verbatim("older")));
         tell(WindowNotice.of(Tone.DANGER, Phrase.verbatim("why ".repeat(90))));
@@ -142,7 +144,36 @@ class NoticesIT {
         assertThat(shownBounds())
                 .hasSize(1)
                 .noneMatch(bounds("#view")::intersects)
-                .noneMatch(bounds("#fold")::intersects);
+                .allMatch(bar -> bar.getMinY() >= bounds(".activity-head").getMaxY());
+        console.assertNothingCut("#notices");
+    }
+
+    @Test
+    void aSuccessResizesNothingAndAnErrorGivesItsRoomBack() {
+        Desktop.act(() -> console.shell().activityOpen().set(false));
+        Desktop.settle();
+        var view = bounds("#view");
+        tell(WindowNotice.of(Tone.OK, Phrase.verbatim("node1 is restored")));
+        assertThat(bounds("#view")).isEqualTo(view);
+
+        tell(WindowNotice.of(Tone.DANGER, Phrase.verbatim("node2 was not restored")));
+        assertThat(bounds("#view").getHeight()).isLessThan(view.getHeight());
+        console.click(".notice .tool");
+        await().until(() -> bounds("#view").equals(view));
+    }
+
+    @Test
+    void theReasonForARefusedClickLeaves() {
+        Desktop.act(() -> {
+            console.shell().showSuccessesFor(Duration.ofHours(1));
+            console.shell().hint(Phrase.verbatim("node5 is away"));
+            console.shell().hint(Phrase.verbatim("node6 is away"));
+        });
+        assertThat(console.says("node6 is away")).isTrue();
+
+        console.robot().moveTo(console.node("#search"));
+        Desktop.act(() -> console.shell().showSuccessesFor(Duration.ofMillis(1)));
+        await().until(() -> shownBounds().isEmpty());
     }
 
     @Test

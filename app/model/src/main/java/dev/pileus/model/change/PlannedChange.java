@@ -115,7 +115,10 @@ public interface PlannedChange {
             List<Remark> remarks,
             Map<Object, State> states,
             Optional<FollowUp> followUp) {
-        private static final int LONGEST_DETAIL = 240;
+        private static final int LONGEST_DETAIL = 600;
+
+        /// The characters kept at the end of a longer detail, where servers put the cause.
+        private static final int KEPT_END = 400;
 
         public Outcome {
             remarks = List.copyOf(remarks);
@@ -152,7 +155,9 @@ public interface PlannedChange {
                 var detail = messages.text(ErrorTexts.reason(first.detail()));
                 var told =
                         detail.length() > LONGEST_DETAIL
-                                ? detail.substring(0, LONGEST_DETAIL) + "…"
+                                ? detail.substring(0, LONGEST_DETAIL - KEPT_END)
+                                        + "…"
+                                        + detail.substring(detail.length() - KEPT_END)
                                 : detail;
                 return (messages.text(first.headline()) + " " + told).strip();
             });

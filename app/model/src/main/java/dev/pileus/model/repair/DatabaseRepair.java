@@ -111,17 +111,22 @@ public record DatabaseRepair(
 
     @Override
     public Optional<Phrase> acknowledgement() {
-        var lost = diagnosis.othersWithCopy(false);
+        var lost = lostMembers();
         return Optional.of(
                 lost.isEmpty()
                         ? Phrase.of("repair.survivor.acknowledgement.none")
                         : Phrase.of("repair.survivor.acknowledgement", String.join(", ", lost)));
     }
 
+    /// Returns the names of the members that must be replaced or removed after the repair.
+    public List<String> lostMembers() {
+        return diagnosis.othersWithCopy(false);
+    }
+
     /// Returns the instruction for dealing with the lost members, which could otherwise elect a
     /// second leader.
     private Phrase aftermath() {
-        var lost = diagnosis.othersWithCopy(false);
+        var lost = lostMembers();
         return lost.isEmpty()
                 ? Phrase.of("repair.lost.any")
                 : Phrase.of("repair.lost", String.join(", ", lost));
