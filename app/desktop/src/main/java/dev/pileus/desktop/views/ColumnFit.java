@@ -1,6 +1,7 @@
 package dev.pileus.desktop.views;
 
 import dev.pileus.desktop.theme.TextRuler;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,8 +32,11 @@ final class ColumnFit {
     /// Pixels that a header needs besides its padding, mainly for the arrow of the sort order.
     private static final double ARROW = 16;
 
+    /// The ID of the column that gets spare width before the others.
+    private static final String RESULT = "test";
+
     private static final Set<String> FREE_TEXT =
-            Set.of("message", "description", "error", "consistency", "test");
+            Set.of("message", "description", "error", "consistency", RESULT);
 
     private final TableView<?> view;
     private final TextRuler ruler;
@@ -143,7 +147,11 @@ final class ColumnFit {
         fitting = true;
         double spare = Math.max(0, displace());
         var visible = view.getVisibleLeafColumns();
-        for (var column : visible) {
+        var resultFirst = new ArrayList<>(visible);
+        resultFirst
+                .subList(0, Math.max(0, visible.size() - 1))
+                .sort(Comparator.comparing(column -> !RESULT.equals(column.getId())));
+        for (var column : resultFirst) {
             double more =
                     column.equals(visible.getLast())
                             ? spare

@@ -25,6 +25,7 @@ import javafx.scene.layout.VBox;
 /// its link, Enter and a double click run.
 public final class PlainTable<T> {
     private static final double ROW_HEIGHT = 36;
+    private static final double TWO_LINES = 42;
     private static final double FIRST_WIDTH = 160;
     private static final double LINK_PADDING = 18;
 
@@ -96,6 +97,13 @@ public final class PlainTable<T> {
                         selected().ifPresent(action);
                     }
                 });
+    }
+
+    /// Gives free text two lines, and the width that short names leave in the first column.
+    public void wrapFreeText() {
+        view.setFixedCellSize(TWO_LINES);
+        view.getStyleClass().add("two-lines");
+        view.getColumns().getFirst().setMinWidth(FIRST_WIDTH / 2);
     }
 
     /// Leaves the other rows without links and action. Must be called before rows are shown.

@@ -49,6 +49,7 @@ final class CopiesTable {
                 "files",
                 messages.text("putback.browse"),
                 ofCopy(copy -> ArchiveView.browse(context, copy.backup(), copy.item())));
+        table.wrapFreeText();
         table.linkOnly(row -> row.copy().isPresent());
         table.node().setAccessibleText(messages.text("proof.copies"));
         table.node().getStyleClass().remove("keyboard-home");
