@@ -97,7 +97,7 @@ class FiguresIT {
                 awaitText(window, "#table-instances", ".table-cell.column-cpu", "\\d+%");
                 awaitText(
                         window, "#table-instances", ".table-cell.column-memory", "[\\d.,]+ [KM]iB");
-                awaitText(window, "#usage-cpu", ".usage-value", "[\\d.]+");
+                awaitText(window, "#usage-cpu", ".usage-value", "\\d+%");
             } else {
                 awaitText(window, "#usage-cpu", ".label", "The server does not report.*");
             }

@@ -4,6 +4,7 @@ import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.figures.Figure;
 import dev.pileus.model.figures.UsageCurves;
+import dev.pileus.model.figures.UsageSample;
 import dev.pileus.model.internal.usage.UsageHistory;
 import dev.pileus.model.internal.usage.UsageMark;
 import dev.pileus.model.text.Messages;
@@ -17,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.stream.LongStream;
 import javafx.geometry.Pos;
 import javafx.scene.AccessibleRole;
@@ -24,6 +26,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Pane;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.scene.shape.Line;
@@ -43,6 +46,9 @@ final class UsageChart {
 
     private static final double MARK = 130;
 
+    /// The least width in pixels of a pause with a label.
+    private static final double PAUSE = 90;
+
     /// The height in pixels of the row that holds the labels of the marks.
     private static final double MARK_ROW = 20;
 
@@ -61,6 +67,10 @@ final class UsageChart {
     private final List<Label> values = new ArrayList<>();
     private final Pane plot = new Pane();
     private final VBox node;
+    private final ChartPointer pointer;
+    private Optional<UsageHistory> history = Optional.empty();
+    private List<UsageHistory.Pause> pauses = List.of();
+    private boolean load;
     private Optional<UsageCurves> curves = Optional.empty();
     private List<UsageMark> marks = List.of();
     private String whyEmpty = "";
@@ -82,6 +92,8 @@ final class UsageChart {
             values.add(value);
         }
         current.getChildren().addAll(values);
+        pointer = new ChartPointer(plot, this::readout);
+        VBox.setVgrow(plot, Priority.ALWAYS);
         plot.getStyleClass().add("usage-plot");
         plot.setAccessibleRole(AccessibleRole.IMAGE_VIEW);
         plot.widthProperty().subscribe(this::draw);
@@ -95,8 +107,10 @@ final class UsageChart {
         return node;
     }
 
-    void title(String key) {
-        name.setText(messages.text(key));
+    /// Sets whether the processor's values are a host's load average instead of CPU time.
+    void showLoad(boolean wanted) {
+        load = wanted;
+        name.setText(messages.text(load ? "figures.load.chart" : "figures.cpu"));
     }
 
     boolean plots(Figure figure) {
@@ -106,12 +120,16 @@ final class UsageChart {
     /// Draws a history.
     ///
     /// @param capacity what the current values are compared with
+    /// @param pauses the gaps to label as not measured
     /// @param whyEmpty the key of the text that is shown if there is no line
     void show(
             UsageHistory history,
             Map<Figure, Double> capacity,
             List<UsageMark> marks,
+            List<UsageHistory.Pause> pauses,
             String whyEmpty) {
+        this.history = Optional.of(history);
+        this.pauses = pauses;
         var laidOut = history.curves(figures);
         curves = Optional.of(laidOut);
         this.marks = marks;
@@ -134,24 +152,62 @@ final class UsageChart {
         if (value.isEmpty()) {
             return "";
         }
-        var amount = amount(value.getAsDouble());
-        if (figures.size() > 1) {
-            return messages.text(figure.title()) + " " + amount;
-        }
+        var amount = named(figure, value.getAsDouble());
         var limit = capacity.get(figure);
-        return limit == null ? amount : messages.text("figures.of", amount, amount(limit));
+        if (limit == null) {
+            return amount;
+        }
+        if (load) {
+            return messages.text("figures.load.of", value.getAsDouble(), limit);
+        }
+        return messages.text(
+                figure == Figure.CPU ? "figures.cpu.of" : "figures.of", amount, amount(limit));
+    }
+
+    /// Formats a value, after the name of its metric if the chart has several.
+    private String named(Figure figure, double value) {
+        return (figures.size() > 1 ? messages.text(figure.title()) + " " : "") + amount(value);
     }
 
     private String amount(double value) {
-        var unit = figures.getFirst().unit();
-        return unit == Figure.Unit.PROCESSORS
-                ? messages.text("figures.processors", value)
-                : messages.text(unit.text(value));
+        return load
+                ? messages.text("figures.load", value)
+                : messages.text(figures.getFirst().unit().text(value));
+    }
+
+    /// Returns the time and values of the sample at a horizontal position in pixels.
+    private Optional<ChartPointer.Readout> readout(double position) {
+        if (curves.isEmpty() || history.isEmpty() || position < x(0)) {
+            return Optional.empty();
+        }
+        var shown = curves.get();
+        double share = (position - x(0)) / (x(1) - x(0));
+        var at = shown.from().plusMillis(Math.round(share * history.get().span().toMillis()));
+        return history.get()
+                .nearest(at)
+                .map(sample ->
+                        new ChartPointer.Readout(
+                                x(shown, sample.at()),
+                                y(0),
+                                describe(sample, history.get().span())));
+    }
+
+    private String describe(UsageSample sample, Duration span) {
+        var lines = new StringJoiner("\n").setEmptyValue(messages.text("figures.noValue"));
+        for (var figure : figures) {
+            sample.of(figure).ifPresent(value -> lines.add(named(figure, value)));
+        }
+        var moments = messages.moments();
+        var time =
+                span.toSeconds() < DAY ? moments.secondOf(sample.at()) : moments.full(sample.at());
+        return time + "\n" + lines;
     }
 
     private void draw() {
         plot.getChildren().clear();
         curves.filter(_ -> plot.getWidth() > SCALE + TIME).ifPresent(this::drawCurves);
+        plot.getChildren().add(pointer.node());
+        pointer.update();
     }
 
     private void drawCurves(UsageCurves shown) {
@@ -164,6 +220,7 @@ final class UsageChart {
         } else {
             label(amount(shown.top()), "load-scale", 0, y(1), SCALE - 6, Pos.CENTER_RIGHT);
             label("0", "load-scale", 0, y(0) - 14, SCALE - 6, Pos.CENTER_RIGHT);
+            pauses.forEach(pause -> drawPause(x(shown, pause.from()), x(shown, pause.to())));
         }
         if (plots(Figure.CPU) || !shown.lines().isEmpty()) {
             drawMarks(shown);
@@ -172,6 +229,21 @@ final class UsageChart {
             for (var line : shown.lines().getOrDefault(figures.get(index), List.of())) {
                 drawLine(line, COLOURS.get(index));
             }
+        }
+    }
+
+    /// Hatches a time without readings, and names it if there is room.
+    private void drawPause(double left, double right) {
+        var band = new Rectangle(left, y(1), right - left, y(0) - y(1));
+        plot.getChildren().add(Widgets.styled(band, "usage-pause"));
+        if (right - left >= PAUSE) {
+            label(
+                    messages.text("figures.pause"),
+                    "load-scale",
+                    left,
+                    y(0.5) - 8,
+                    right - left,
+                    Pos.CENTER);
         }
     }
 

@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.List;
 import javafx.scene.Node;
 import javafx.scene.layout.GridPane;
+import javafx.scene.layout.Priority;
 
 /// The charts of an instance or member on a common time axis, in as many columns as fit.
 final class UsageCharts {
@@ -35,7 +36,7 @@ final class UsageCharts {
     /// @param brief whether to leave out the disks
     UsageCharts(Subject subject, boolean brief, Messages messages) {
         this.subject = subject;
-        cpu = new UsageChart("cpu", "figures.cpu.chart", messages, Figure.CPU);
+        cpu = new UsageChart("cpu", "figures.cpu", messages, Figure.CPU);
         var memory = new UsageChart("memory", "figures.memory", messages, Figure.MEMORY);
         var network =
                 new UsageChart(
@@ -49,6 +50,7 @@ final class UsageCharts {
                         : List.of(cpu, memory, traffic, network, space);
         grid.getStylesheets().add(Widgets.styleSheet("/css/usage.css"));
         charts.forEach(chart -> grid.getChildren().add(chart.node()));
+        charts.forEach(chart -> GridPane.setVgrow(chart.node(), Priority.ALWAYS));
         grid.widthProperty()
                 .map(width -> Math.clamp((int) (width.doubleValue() / NARROWEST), 1, brief ? 3 : 2))
                 .subscribe(this::arrange);
@@ -70,7 +72,7 @@ final class UsageCharts {
         var instances = member ? image.instancesOn(subject.name()) : image.instancesOf(subject);
         boolean running = instances.stream().anyMatch(Instance::isUp);
         var capacity = UsageHistory.capacity(image, subject);
-        cpu.title(member ? "figures.load.chart" : "figures.cpu.chart");
+        cpu.showLoad(member);
         for (var chart : charts) {
             boolean ofMetrics = chart.plots(Figure.READ) || (member && chart.plots(Figure.SENT));
             var own = ofMetrics ? history.with(polled) : history;
@@ -81,7 +83,8 @@ final class UsageCharts {
             if (!running && (ofMetrics || !member)) {
                 whyEmpty = member ? "figures.idle" : "figures.stopped";
             }
-            chart.show(member ? own : own.interrupted(marks), capacity, marks, whyEmpty);
+            var drawn = member ? own : own.interrupted(marks);
+            chart.show(drawn, capacity, marks, drawn.pauses(), whyEmpty);
         }
         Widgets.show(space.node(), !history.curves(List.of(Figure.DISK)).lines().isEmpty());
     }
@@ -89,8 +92,9 @@ final class UsageCharts {
     /// Draws an answer of Prometheus.
     void show(UsageHistory history, ClusterImage image, List<UsageMark> marks) {
         var capacity = UsageHistory.capacity(image, subject);
-        cpu.title("figures.cpu.chart");
-        charts.forEach(chart -> chart.show(history, capacity, marks, "figures.prometheus.empty"));
+        cpu.showLoad(false);
+        charts.forEach(chart ->
+                chart.show(history, capacity, marks, List.of(), "figures.prometheus.empty"));
         Widgets.show(space.node(), false);
     }
 

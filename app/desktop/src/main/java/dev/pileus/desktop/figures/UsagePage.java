@@ -27,6 +27,8 @@ import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
 
 /// The usage of an instance or member over time. It shows the console's own readings for as long as
 /// it has no answer from a Prometheus.
@@ -104,7 +106,10 @@ final class UsagePage {
                                 .map(width -> width < WIDE ? width : width - RANGES - 2));
         ranges.setPrefWidth(RANGES);
         follow();
-        return DetailPage.of(head, trouble, charts.node(), note);
+        VBox.setVgrow(charts.node(), Priority.ALWAYS);
+        var page = DetailPage.of(head, trouble, charts.node(), note);
+        page.setFitToHeight(true);
+        return page;
     }
 
     private void follow() {

@@ -21,6 +21,7 @@ import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -31,7 +32,7 @@ public final class DetailPage {
     private DetailPage() {}
 
     /// Returns a scrollable page that stacks its content vertically.
-    public static Node of(Node... content) {
+    public static ScrollPane of(Node... content) {
         var page = new VBox(12, content);
         page.getStyleClass().add("inspector-page");
         return Widgets.scrolled(page, "inspector-scroll");

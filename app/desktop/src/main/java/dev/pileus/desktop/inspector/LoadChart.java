@@ -18,7 +18,7 @@ import javafx.scene.shape.MoveTo;
 import javafx.scene.shape.Path;
 
 /// Draws a member's load as a bar, and its history as a line across the full width. A dashed line
-/// marks 100 % (all processors busy); above it, the bar and the line are red.
+/// marks the number of processors; above it, the bar and the line are red.
 final class LoadChart {
     private static final double INSET = 6;
 
@@ -38,6 +38,7 @@ final class LoadChart {
     private final Label overload = Widgets.label("", "load-overload");
     private List<LoadSample> samples = List.of();
     private Instant now = Instant.EPOCH;
+    private int processors;
 
     LoadChart(Pane pane, ProgressBar bar, Messages messages) {
         this.pane = pane;
@@ -45,7 +46,7 @@ final class LoadChart {
         this.messages = messages;
         line.getStyleClass().add("load-line");
         full.getStyleClass().add("load-full");
-        fullLabel.setText(messages.quantities().share(1));
+        overload.setText(messages.text("inspector.load.over"));
         overload.layoutXProperty()
                 .bind(pane.widthProperty().subtract(overload.widthProperty()).subtract(INSET));
         overload.setLayoutY(2);
@@ -56,8 +57,10 @@ final class LoadChart {
 
     /// Draws the samples, with a gap where the member was not measured.
     ///
+    /// @param processors 0 if unknown, which leaves the scale without numbers
     /// @param now the time at the right edge
-    void show(List<LoadSample> samples, Instant now) {
+    void show(List<LoadSample> samples, int processors, Instant now) {
+        this.processors = processors;
         this.samples = samples;
         this.now = now;
         double latest = samples.isEmpty() ? 0 : samples.getLast().load();
@@ -66,8 +69,13 @@ final class LoadChart {
         ToneStyle.paint(bar, tone);
         ToneStyle.paint(line, tone);
         overload.setVisible(latest > 1);
-        overload.setText(messages.text("inspector.load.over", messages.quantities().share(latest)));
+        fullLabel.setText(scale(1));
         draw();
+    }
+
+    /// Formats a load per processor as the host's load average.
+    private String scale(double share) {
+        return processors > 0 ? messages.text("figures.load", share * processors) : "";
     }
 
     private void draw() {
@@ -93,9 +101,9 @@ final class LoadChart {
             }
         }
         double level = HEADROOM + height * (1 - 1 / top);
-        peak.setText(messages.quantities().share(top));
+        peak.setText(scale(top));
         peak.relocate(INSET, 2);
-        // Hides the 100 % label if it would overlap the label of the peak.
+        // Hides the dashed line's label if it would overlap the label of the peak.
         fullLabel.setVisible(level >= 2 * HEADROOM);
         fullLabel.relocate(INSET, level - HEADROOM + 4);
         full.setVisible(true);

@@ -160,7 +160,7 @@ final class MemberController {
     private void showLoad(MemberImage member) {
         var history = member.loadHistory();
         var now = messages.moments().now();
-        curve.show(history, now);
+        curve.show(history, member.load().map(MemberLoad::processors).orElse(0), now);
         if (!history.isEmpty()) {
             var since = history.getFirst().at();
             boolean whole = !since.isAfter(now.minus(NEARLY_AN_HOUR));
@@ -174,7 +174,7 @@ final class MemberController {
                         .filter(known -> known.load().isPresent())
                         .map(known ->
                                 messages.text(
-                                        "inspector.load.now",
+                                        "figures.load.of",
                                         known.load().getAsDouble(),
                                         known.processors()))
                         .orElse(""));

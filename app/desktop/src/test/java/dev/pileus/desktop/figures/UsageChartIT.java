@@ -3,24 +3,31 @@ package dev.pileus.desktop.figures;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.desktop.Desktop;
+import dev.pileus.desktop.SampleCluster;
+import dev.pileus.desktop.SampleConsole;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.Look;
 import dev.pileus.desktop.theme.Theme;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.figures.Figure;
+import dev.pileus.model.figures.UsageSample;
 import dev.pileus.model.internal.usage.UsageHistory;
 import dev.pileus.model.internal.usage.UsageMark;
+import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import javafx.scene.Scene;
+import javafx.scene.layout.Pane;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(Desktop.class)
 class UsageChartIT {
@@ -29,6 +36,42 @@ class UsageChartIT {
     @AfterEach
     void close() {
         Desktop.act(lifetime::close);
+    }
+
+    @Test
+    void fillsThePageNamesAPauseAndShowsTheValueUnderThePointer(@TempDir Path settings) {
+        var now = Desktop.CLOCK.instant();
+        var samples =
+                IntStream.of(290, 280, 180, 150, 120, 60, 0)
+                        .mapToObj(age ->
+                                new UsageSample(
+                                        now.minusSeconds(age), Map.of(Figure.CPU, age / 500.0)))
+                        .toList();
+        try (var console = SampleConsole.usual(settings)) {
+            Desktop.act(() -> {
+                var charts =
+                        new UsageCharts(
+                                new Entity.Instance("default", "web"),
+                                false,
+                                console.shell().messages().get());
+                charts.showRecent(
+                        UsageHistory.recent(samples, now),
+                        List.of(),
+                        SampleCluster.image(),
+                        List.of());
+                ((Pane) console.scene().lookup("#view")).getChildren().setAll(charts.node());
+            });
+            Desktop.settle();
+            console.robot().moveTo(console.middleOf("#usage-cpu .usage-ground"));
+            console.photograph("usage-pointer");
+
+            assertThat(console.saidIn("#usage-cpu"))
+                    .contains("0%", "Not measured", "15:39:40\n30%");
+            assertThat(console.find("#usage-cpu .usage-plot", Pane.class).getHeight())
+                    .isGreaterThan(200);
+            console.robot().moveTo(console.middleOf("#usage-cpu .usage-pause"));
+            assertThat(console.says("30%")).isFalse();
+        }
     }
 
     @Test
@@ -46,12 +89,12 @@ class UsageChartIT {
         var messages = new Messages(Language.ENGLISH, Desktop.CLOCK);
 
         Desktop.act(() -> {
-            var chart = new UsageChart("cpu", "figures.cpu.chart", messages, Figure.CPU);
+            var chart = new UsageChart("cpu", "figures.cpu", messages, Figure.CPU);
             var root = chart.node();
             var scene = new Scene(root, 700, 130);
             new Look(Theme.LIGHT, Language.ENGLISH).dress(scene, lifetime);
             root.getStylesheets().add(Widgets.styleSheet("/css/usage.css"));
-            chart.show(hour, Map.of(), marks, "figures.measuring");
+            chart.show(hour, Map.of(), marks, List.of(), "figures.measuring");
             root.applyCss();
             root.layout();
             root.applyCss();

@@ -11,11 +11,14 @@ import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.Subject;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The samples of an instance or member in the time span that ends at `to`.
@@ -46,6 +49,38 @@ public record UsageHistory(
 
     public UsageCurves curves(List<Figure> figures) {
         return UsageCurves.of(figures, samples, span, to, longestStep);
+    }
+
+    /// A time in which no reading was attempted.
+    public record Pause(Instant from, Instant to) {}
+
+    /// Returns the gaps between two successful readings, as far as they lie in the span. A gap
+    /// beside a failed reading or a mark may be an outage, and is left out.
+    public List<Pause> pauses() {
+        var start = to.minus(span);
+        var pauses = new ArrayList<Pause>();
+        for (int index = 1; index < samples.size(); index++) {
+            var before = samples.get(index - 1);
+            var after = samples.get(index);
+            boolean read = !before.values().isEmpty() && !after.values().isEmpty();
+            if (read
+                    && after.at().isAfter(start)
+                    && after.at().isAfter(before.at().plus(longestStep))) {
+                pauses.add(
+                        new Pause(before.at().isBefore(start) ? start : before.at(), after.at()));
+            }
+        }
+        return pauses;
+    }
+
+    /// Returns the sample nearest to a time; empty if none is within half the longest step.
+    public Optional<UsageSample> nearest(Instant at) {
+        Function<UsageSample, Duration> distance =
+                sample -> Duration.between(sample.at(), at).abs();
+        return samples.stream()
+                .filter(sample -> !sample.at().isBefore(to.minus(span)))
+                .min(Comparator.comparing(distance))
+                .filter(sample -> distance.apply(sample).compareTo(longestStep.dividedBy(2)) <= 0);
     }
 
     /// Returns the newest value; empty if the history ends in a gap.
