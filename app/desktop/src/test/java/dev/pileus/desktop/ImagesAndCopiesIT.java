@@ -190,12 +190,22 @@ class ImagesAndCopiesIT {
         Desktop.act(() -> window.console().shell().views().openPage(WEB, ""));
         window.awaitShown("the page", () -> window.shows("#page-more"));
         var menu = (MenuButton) window.node("#page-more");
-        assertThat(FxThread.ask(() -> menu.getItems().stream().map(MenuItem::getId).toList()))
+        assertThat(
+                        FxThread.ask(() ->
+                                TestWindow.withSubmenus(menu.getItems())
+                                        .map(MenuItem::getId)
+                                        .toList()))
                 .contains(
                         "menu-instance-copySnapshot",
                         "menu-instance-moveToPool",
                         "menu-instance-moveToProject",
                         "menu-instance-rebuild");
+        assertThat(
+                        FxThread.ask(() ->
+                                menu.getItems().stream()
+                                        .filter(item -> item.getText() != null)
+                                        .count()))
+                .isLessThanOrEqualTo(16);
         window.pick("#page-more", "menu-instance-publish");
         window.type("#publish-alias", "base");
         inspect(window, "instance-publish");

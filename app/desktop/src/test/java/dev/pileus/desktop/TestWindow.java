@@ -23,6 +23,8 @@ import javafx.scene.Scene;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.Menu;
+import javafx.scene.control.MenuItem;
 import javafx.scene.control.TabPane;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextInputControl;
@@ -291,11 +293,17 @@ public abstract class TestWindow implements AutoCloseable {
         Desktop.settle();
     }
 
+    static Stream<MenuItem> withSubmenus(List<MenuItem> items) {
+        return items.stream()
+                .flatMap(item ->
+                        item instanceof Menu menu ? menu.getItems().stream() : Stream.of(item));
+    }
+
     private static boolean fireIfOpen(String id) {
         var item =
                 Window.getWindows().stream()
                         .filter(ContextMenu.class::isInstance)
-                        .flatMap(menu -> ((ContextMenu) menu).getItems().stream())
+                        .flatMap(menu -> withSubmenus(((ContextMenu) menu).getItems()))
                         .filter(one -> id.equals(one.getId()))
                         .findFirst();
         item.ifPresent(one -> {

@@ -47,6 +47,10 @@ public record Action(
         /// Holds the main job of an entity, whose button has the accent colour.
         MAIN,
         CHANGE,
+        /// A submenu of the ways to copy an entity or to take it elsewhere.
+        TRANSFER,
+        /// A submenu of rare changes.
+        MORE,
         DESTROY,
         /// Marks an action that appears in no menu and is found only by the search.
         NONE

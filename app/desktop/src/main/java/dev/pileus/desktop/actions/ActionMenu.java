@@ -6,8 +6,10 @@ import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Messages;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import javafx.scene.control.Menu;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.input.KeyCombination;
@@ -16,10 +18,19 @@ import org.jspecify.annotations.Nullable;
 
 /// Builds menu items from actions, so that menus look the same in every view.
 public final class ActionMenu {
+    /// The keys of the titles of the sections that are submenus.
+    private static final Map<Action.Section, String> SUBMENUS =
+            Map.of(
+                    Action.Section.TRANSFER,
+                    "actions.transfer",
+                    Action.Section.MORE,
+                    "actions.more");
+
     private ActionMenu() {}
 
     /// Returns one item per action, in sections with separators and the destructive ones last. A
-    /// disabled item includes the reason in its title.
+    /// disabled item includes the reason in its title. A submenu of one item is replaced by that
+    /// item.
     public static List<MenuItem> items(List<Action> actions, Subject entity, Messages messages) {
         var sections =
                 actions.stream()
@@ -28,11 +39,20 @@ public final class ActionMenu {
                                 Collectors.groupingBy(
                                         ActionMenu::position, TreeMap::new, Collectors.toList()));
         var items = new ArrayList<MenuItem>();
-        for (var section : sections.values()) {
-            if (!items.isEmpty()) {
+        for (var section : sections.entrySet()) {
+            var title = SUBMENUS.get(section.getKey());
+            var entries =
+                    section.getValue().stream()
+                            .map(action -> item(action, entity, messages))
+                            .toList();
+            if (title == null && !items.isEmpty()) {
                 items.add(new SeparatorMenuItem());
             }
-            section.forEach(action -> items.add(item(action, entity, messages)));
+            if (title == null || entries.size() == 1) {
+                items.addAll(entries);
+            } else {
+                items.add(new Menu(messages.text(title), null, entries.toArray(MenuItem[]::new)));
+            }
         }
         return items;
     }

@@ -36,6 +36,7 @@ public record ExportActions(
                                                 context.instance(entity)
                                                         .filter(Instance::isUp)
                                                         .isPresent()))
+                        .in(Action.Section.TRANSFER)
                         .needs(Right.BACKUPS));
         context.offer(
                 Action.of(

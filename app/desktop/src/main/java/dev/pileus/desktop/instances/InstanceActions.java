@@ -21,7 +21,6 @@ import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
-import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -99,9 +98,11 @@ public final class InstanceActions {
                                 "copy",
                                 MaterialDesignC.CONTENT_COPY,
                                 instance -> create(Optional.of(instance), Optional.empty()))
+                        .in(Action.Section.TRANSFER)
                         .needs(Right.CREATE, _ -> new Entity.Instance("", "")));
         context.offer(
                 one("instance.rename", "rename", MaterialDesignR.RENAME_BOX, this::rename)
+                        .in(Action.Section.MORE)
                         .on("F2")
                         .unless(entity ->
                                 instances(entity).stream().anyMatch(Instance::isUp)
@@ -119,11 +120,12 @@ public final class InstanceActions {
         new ApartActions(context).offer();
         context.offer(
                 Action.of(
-                        "instance.tags",
-                        Phrase.of("tags.do"),
-                        MaterialDesignT.TAG_OUTLINE,
-                        entity -> !instances(entity).isEmpty(),
-                        this::editTags));
+                                "instance.tags",
+                                Phrase.of("tags.do"),
+                                MaterialDesignT.TAG_OUTLINE,
+                                entity -> !instances(entity).isEmpty(),
+                                this::editTags)
+                        .in(Action.Section.MORE));
     }
 
     private Action one(String id, String word, Ikon icon, Consumer<InstanceKey> run) {
@@ -260,7 +262,7 @@ public final class InstanceActions {
     private void chooseSnapshot(
             InstanceEdit.Kind kind, InstanceKey instance, List<InstanceSnapshot> snapshots) {
         if (snapshots.isEmpty()) {
-            context.shell().tell(Tone.CAUTION, Phrase.of("instances.snapshots.none"));
+            context.shell().hint(Phrase.of("instances.snapshots.none"));
             return;
         }
         context.<String>ask(

@@ -105,6 +105,7 @@ public final class MemberActions {
                                         !instances(entity).isEmpty()
                                                 && cluster.image().get().members().size() > 1,
                                 entity -> changes.move(instances(entity)))
+                        .in(Action.Section.MAIN)
                         .on("M"),
                 lifetime);
         actions.add(

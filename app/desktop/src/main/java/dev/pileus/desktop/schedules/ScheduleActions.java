@@ -41,6 +41,7 @@ public record ScheduleActions(
                                                                 (Entity.Instance) entity,
                                                                 settings,
                                                                 PlanFacts.of(context.image(), ""))))
+                        .in(Action.Section.MORE)
                         .unless(entity ->
                                 settings(entity, context.image()).isPresent()
                                         ? Optional.empty()

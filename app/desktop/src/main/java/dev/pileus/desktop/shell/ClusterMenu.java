@@ -1,13 +1,18 @@
 package dev.pileus.desktop.shell;
 
 import dev.pileus.desktop.actions.Action;
+import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.theme.Icons;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
@@ -21,6 +26,21 @@ final class ClusterMenu {
     /// ID prefixes of the actions in this menu; all other actions work within a cluster.
     private static final Set<String> ABOUT_CLUSTERS =
             Set.of("connect", "fleet", "token", "sandbox", "cloud", "cluster", "planfile");
+
+    /// The IDs of the actions by group, the most used first: other connections, the open cluster,
+    /// its connection, and new clusters.
+    private static final List<List<String>> GROUPS =
+            List.of(
+                    List.of("connect.add", "fleet.show", "token.check"),
+                    List.of(
+                            "cluster.diagnose",
+                            "cluster.balance",
+                            "planfile.open",
+                            "cluster.report",
+                            "cluster.certificate",
+                            "cluster.repair"),
+                    List.of("connect.login", "connect.mark", "connect.rename", "connect.logout"),
+                    List.of("cluster.form", "cloud.build", "sandbox.up"));
 
     private final Shell shell;
     private final Messages messages;
@@ -40,6 +60,21 @@ final class ClusterMenu {
         return ABOUT_CLUSTERS.contains(action.id().split("\\.", 2)[0]);
     }
 
+    /// Returns the offered actions of this menu in groups. Those without a group form the last one.
+    static List<List<Action>> groups(Actions actions) {
+        var remaining = new LinkedHashMap<String, Action>();
+        actions.offeredFor(new Entity.Console()).stream()
+                .filter(ClusterMenu::isListed)
+                .forEach(action -> remaining.put(action.id(), action));
+        var groups = new ArrayList<List<Action>>();
+        for (var ids : GROUPS) {
+            groups.add(ids.stream().map(remaining::remove).filter(Objects::nonNull).toList());
+        }
+        groups.add(List.copyOf(remaining.values()));
+        groups.removeIf(List::isEmpty);
+        return groups;
+    }
+
     ContextMenu fresh() {
         var menu = new ContextMenu();
         menu.getStyleClass().add("cluster-menu");
@@ -47,20 +82,20 @@ final class ClusterMenu {
                 .sorted(Comparator.comparing(ClusterEntry::origin))
                 .map(this::item)
                 .forEach(menu.getItems()::add);
-        var ways =
-                shell.actions().offeredFor(new Entity.Console()).stream()
-                        .filter(ClusterMenu::isListed)
-                        .toList();
-        if (!ways.isEmpty() && !menu.getItems().isEmpty()) {
-            menu.getItems().add(new SeparatorMenuItem());
-        }
-        for (var way : ways) {
-            var item = new MenuItem(null, line(Icons.of(way.icon()), label(way.title())));
-            item.setId("picker-" + way.id().replace('.', '-'));
-            item.setOnAction(_ -> shell.perform(way, new Entity.Console()));
-            menu.getItems().add(item);
+        for (var group : groups(shell.actions())) {
+            if (!menu.getItems().isEmpty()) {
+                menu.getItems().add(new SeparatorMenuItem());
+            }
+            group.forEach(action -> menu.getItems().add(command(action)));
         }
         return menu;
+    }
+
+    private MenuItem command(Action action) {
+        var item = new MenuItem(null, line(Icons.of(action.icon()), label(action.title())));
+        item.setId("picker-" + action.id().replace('.', '-'));
+        item.setOnAction(_ -> shell.perform(action, new Entity.Console()));
+        return item;
     }
 
     /// Creates the menu item of a cluster. The open cluster's item shows its live state and is

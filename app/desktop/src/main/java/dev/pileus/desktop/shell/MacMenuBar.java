@@ -39,7 +39,7 @@ final class MacMenuBar {
         add("shell.menu.cluster", this::cluster);
         add("shell.menu.edit", this::edit);
         add("shell.menu.view", this::view);
-        add("shell.menu.actions", messages -> consoleActions(messages, false));
+        add("shell.menu.actions", this::consoleActions);
         add("shell.menu.selection", this::selection);
         add("shell.help", messages -> new SettingsMenu(shell, messages).helpItems());
         lifetime.follow(shell.actions().all(), this::refillLater);
@@ -97,7 +97,15 @@ final class MacMenuBar {
     }
 
     private List<MenuItem> cluster(Messages messages) {
-        var items = new ArrayList<>(consoleActions(messages, true));
+        var items = new ArrayList<MenuItem>();
+        for (var group : ClusterMenu.groups(shell.actions())) {
+            if (!items.isEmpty()) {
+                items.add(new SeparatorMenuItem());
+            }
+            group.forEach(action ->
+                    items.addAll(
+                            ActionMenu.items(List.of(action), new Entity.Console(), messages)));
+        }
         var clusters = shell.clusters();
         if (!clusters.offered().isEmpty()) {
             items.add(new SeparatorMenuItem());
@@ -140,11 +148,11 @@ final class MacMenuBar {
         return items;
     }
 
-    private List<MenuItem> consoleActions(Messages messages, boolean aboutClusters) {
+    private List<MenuItem> consoleActions(Messages messages) {
         var console = new Entity.Console();
         var actions =
                 shell.actions().offeredFor(console).stream()
-                        .filter(action -> ClusterMenu.isListed(action) == aboutClusters)
+                        .filter(action -> !ClusterMenu.isListed(action))
                         .toList();
         return ActionMenu.items(actions, console, messages);
     }

@@ -8,6 +8,7 @@ import dev.pileus.desktop.SampleCluster;
 import dev.pileus.desktop.SampleConsole;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.actions.ActionMenu;
+import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.model.status.MobilityTexts;
@@ -27,6 +28,8 @@ import java.util.Optional;
 import java.util.Set;
 import javafx.scene.control.Button;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.Menu;
+import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
@@ -151,6 +154,50 @@ class FrameIT {
     }
 
     @Test
+    void rareActionsShareASubmenuUnlessAlone() {
+        var actions =
+                List.of(
+                        action("tags").in(Action.Section.MORE),
+                        action("copy").in(Action.Section.TRANSFER),
+                        action("export").in(Action.Section.TRANSFER),
+                        action("move").in(Action.Section.MAIN));
+        var items =
+                FxThread.ask(() ->
+                        ActionMenu.items(
+                                actions, new Entity.Console(), console.shell().messages().get()));
+
+        assertThat(items)
+                .extracting(MenuItem::getText)
+                .containsExactly("move", "Copy or transfer", "tags");
+        assertThat(((Menu) items.get(1)).getItems())
+                .extracting(MenuItem::getText)
+                .containsExactly("copy", "export");
+    }
+
+    @Test
+    void theClusterMenuGroupsItsCommandsAndLosesNone() {
+        var actions = new Actions();
+        for (var id :
+                List.of(
+                        "cluster.new",
+                        "sandbox.up",
+                        "cluster.repair",
+                        "member.add",
+                        "cluster.balance",
+                        "connect.add")) {
+            actions.add(action(id), new Lifetime());
+        }
+
+        assertThat(ClusterMenu.groups(actions))
+                .map(group -> group.stream().map(Action::id).toList())
+                .containsExactly(
+                        List.of("connect.add"),
+                        List.of("cluster.balance", "cluster.repair"),
+                        List.of("sandbox.up"),
+                        List.of("cluster.new"));
+    }
+
+    @Test
     void menusHaveSectionsAndKeysThatDoNotFire() {
         var actions =
                 List.of(
@@ -196,7 +243,8 @@ class FrameIT {
 
         console.show(with(image, members, Set.of()));
 
-        assertThat(console.says("Overloaded: 1,000%")).isTrue();
+        assertThat(console.says("Overloaded")).isTrue();
+        assertThat(console.saidIn("#chart")).contains("160.0");
         assertThat(console.shows("#loadBar.tone-danger")).isTrue();
     }
 

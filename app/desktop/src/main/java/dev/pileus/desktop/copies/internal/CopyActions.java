@@ -19,7 +19,6 @@ import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
-import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -52,6 +51,7 @@ public final class CopyActions {
                                 "copies.do.publish",
                                 MaterialDesignP.PUBLISH,
                                 this::publish)
+                        .in(Action.Section.TRANSFER)
                         .needs(Right.CREATE, _ -> new Entity.Image("", "")));
         context.offer(
                 action(
@@ -59,6 +59,7 @@ public final class CopyActions {
                                 "copies.do.snapshot",
                                 MaterialDesignC.CAMERA_PLUS_OUTLINE,
                                 this::copySnapshot)
+                        .in(Action.Section.TRANSFER)
                         .needs(Right.CREATE, one -> new Entity.Instance(one.project(), "")));
         context.offer(
                 action(
@@ -66,6 +67,7 @@ public final class CopyActions {
                                 "copies.do.pool",
                                 MaterialDesignD.DATABASE_ARROW_RIGHT_OUTLINE,
                                 this::moveToPool)
+                        .in(Action.Section.TRANSFER)
                         .unless(one ->
                                 lacks(Capabilities::movesBetweenPools, "copies.pool.unsupported")
                                         .or(() ->
@@ -79,6 +81,7 @@ public final class CopyActions {
                                 "copies.do.project",
                                 MaterialDesignF.FOLDER_MOVE_OUTLINE,
                                 this::moveToProject)
+                        .in(Action.Section.TRANSFER)
                         .unless(one ->
                                 lacks(
                                                 Capabilities::movesBetweenProjects,
@@ -137,7 +140,7 @@ public final class CopyActions {
                 instance,
                 all -> {
                     if (all.isEmpty()) {
-                        context.shell().tell(Tone.CAUTION, Phrase.of("instances.snapshots.none"));
+                        context.shell().hint(Phrase.of("instances.snapshots.none"));
                     } else {
                         ask(done -> new SnapshotCopyWorkflow(context, instance, all, done));
                     }

@@ -29,6 +29,7 @@ public final class TransferActions {
     private void offer(String id, Phrase title, Class<? extends Entity> kind) {
         context.offer(
                 Action.of(id, title, MaterialDesignT.TRANSFER, kind::isInstance, this::ask)
+                        .in(Action.Section.TRANSFER)
                         .unless(this::hindrance));
     }
 

@@ -11,7 +11,6 @@ import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
-import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.Optional;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
@@ -47,6 +46,7 @@ public record IsoActions(ClusterContext context) {
                                 MaterialDesignE.EJECT_OUTLINE,
                                 subject -> machine(subject).isPresent(),
                                 subject -> machine(subject).ifPresent(this::eject))
+                        .in(Action.Section.MORE)
                         .needs(Right.EDIT));
     }
 
@@ -85,7 +85,7 @@ public record IsoActions(ClusterContext context) {
 
     private void propose(InstanceKey machine, List<String> devices) {
         if (devices.isEmpty()) {
-            context.shell().tell(Tone.CAUTION, Phrase.of("machines.eject.none", machine.title()));
+            context.shell().hint(Phrase.of("machines.eject.none", machine.title()));
             return;
         }
         var variants =
