@@ -36,9 +36,9 @@ final class CardTexts {
 
     /// Returns the label for an overloaded member's load meter.
     ///
-    /// @param load the load per processor; above 1 when processes wait
+    /// @param load the host's load average
     String overload(double load) {
-        return messages.text("map.processor.overload", messages.quantities().share(load));
+        return messages.text("map.processor.overload", messages.text("figures.load", load));
     }
 
     String memory() {

@@ -117,7 +117,7 @@ class MapStatesIT {
 
             assertThat(window.texts("#card-node1 .instance-name")).hasSize(9).contains("web-09");
             assertThat(window.texts(".load-bar.tone-danger .load-label"))
-                    .containsExactly("Load 1,000%");
+                    .containsExactly("Load 20.0");
             assertThat(window.bounds("#byDomain").getCenterY())
                     .isCloseTo(window.bounds(".view-title").getCenterY(), within(1.0));
         }
