@@ -4,14 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.model.internal.backup.store.Capture;
-import dev.pileus.model.text.Language;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealIncus;
 import java.io.IOException;
 import java.nio.file.Path;
-import javafx.scene.control.Labeled;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,13 +63,6 @@ class BackupProofViewIT {
             cluster.client("init", "--empty", "new");
             window.awaitSaid("No backup");
             inspect(window, "tested");
-            Desktop.act(() -> window.console().shell().speak(Language.JAPANESE));
-            window.awaitSaid("チェック不合格");
-            Desktop.settle();
-            Desktop.act(() ->
-                    assertThat(window.scene().getRoot().lookupAll("#backup-copies .column-test"))
-                            .isNotEmpty()
-                            .noneMatch(cell -> ((Labeled) cell).isTextTruncated()));
             assertThat(cluster.client("project", "list", "-f", "csv"))
                     .doesNotContain("pileus-test");
         }

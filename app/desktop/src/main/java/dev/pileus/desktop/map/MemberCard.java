@@ -189,7 +189,7 @@ final class MemberCard extends Pane {
         memory.setVisible(shown);
         double demand = known.map(one -> one.load().orElse(0) / one.processors()).orElse(0.0);
         double average = known.map(reading -> reading.load().orElse(0)).orElse(0.0);
-processor.show(demand > 1 ? texts.overload(average) : texts.processor(), demand);
+        processor.show(demand > 1 ? texts.overload(average) : texts.processor(), demand);
         memory.show(texts.memory(), load.map(MemberLoad::memoryShare).orElse(0.0));
     }
 
