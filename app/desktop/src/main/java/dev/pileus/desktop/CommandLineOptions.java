@@ -24,6 +24,7 @@ final class CommandLineOptions {
     private static final String HELP =
             """
             Usage: pileus [console] [OPTION...]
+                   pileus COMMAND [ARGUMENT...]
             A desktop console for LXD and Incus clusters.
 
               --connect TARGET    Open a saved connection, a remote, https://HOST:PORT,
@@ -40,7 +41,26 @@ final class CommandLineOptions {
               -h, --help          Print this text, and exit.
               -V, --version       Print the version, and exit.
 
-            Without a window: pileus check | diagnose | plan | apply | maintain | backup | history | login | logout | completion\
+            A cluster on this computer, for trying things out:
+              --sandbox           Start the sandbox, or find it, and open it. It also takes
+                                  --members N, --instances N, --dir DIR and --port PORT.
+
+            Commands, which open no window (pileus COMMAND --help explains each):
+              check               Check the health of a cluster.
+              diagnose            Tell why members are down.
+              plan                Print what a change would do, or save it.
+              apply               Run a saved plan.
+              maintain            Reboot or update members one after the other.
+              backup              Back up a cluster, verify a backup, or restore it.
+              copy                Copy or move an instance to another cluster.
+              history             Search and export what the console has recorded.
+              login               Log in by single sign-on.
+              logout              End that login.
+              completion          Print the completion script for bash or zsh.
+              sandbox             Start, extend, show or stop the sandbox.
+              engine              Run and administer members of the Pileus engine.
+
+            The sandbox and the engine need a package that includes the engine.\
             """;
 
     private static final String NO_ENGINE =

@@ -52,6 +52,25 @@ class CommandReferenceTest {
     }
 
     @Test
+    void theHelpNamesEveryCommandAndOption() throws Exception {
+        var field = Class.forName("dev.pileus.desktop.CommandLineOptions").getDeclaredField("HELP");
+        field.setAccessible(true);
+        var help = field.get(null).toString();
+        var launcher =
+                between(Files.readString(Path.of("../../installers/pileus")), "help() {", "\n}");
+        var console = InstalledCommands.console();
+
+        assertThat(CommandTree.children(console))
+                .extracting(CommandSpec::name)
+                .contains("sandbox", "copy")
+                .allSatisfy(name -> {
+                    assertThat(help).contains("\n  " + name + " ");
+                    assertThat(launcher).containsPattern("(pileus|\\|) " + name + " ");
+                });
+        assertThat(optionsIn(help)).isEqualTo(optionsIn(console.optionsMap().keySet().toString()));
+    }
+
+    @Test
     void describesExactlyTheOptionsOfTheDaemon() throws Exception {
         var names = DaemonOptions.class.getDeclaredField("NAMES");
         names.setAccessible(true);
