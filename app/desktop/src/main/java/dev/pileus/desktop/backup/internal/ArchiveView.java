@@ -205,11 +205,7 @@ final class ArchiveView {
         context.<Proposal>ask(
                 done ->
                         new RestoreWorkflow(
-                                        context,
-                                        archive.backup(),
-                                        Optional.of(archive.item()),
-                                        done)
-                                .named(archive.item().name() + "-restored"),
+                                context, archive.backup(), Optional.of(archive.item()), done),
                 (proposal, again) -> context.plans().propose(proposal.retriedBy(again)));
     }
 

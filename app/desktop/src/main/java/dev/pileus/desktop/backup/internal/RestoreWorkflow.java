@@ -5,10 +5,12 @@ import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.context.RequestReader;
 import dev.pileus.desktop.plan.Proposal;
 import dev.pileus.desktop.wizards.Form;
+import dev.pileus.desktop.wizards.Note;
 import dev.pileus.desktop.wizards.WizardWorkflow;
 import dev.pileus.desktop.wizards.WizardWorkflow.WizardError;
 import dev.pileus.model.internal.backup.restore.BackupLocation;
 import dev.pileus.model.internal.backup.restore.MappingChoice;
+import dev.pileus.model.internal.backup.restore.RestoreNames;
 import dev.pileus.model.internal.backup.restore.RestorePlanner;
 import dev.pileus.model.internal.backup.restore.RestoreRequest;
 import dev.pileus.model.internal.backup.restore.RestoreSelection;
@@ -17,6 +19,7 @@ import dev.pileus.model.internal.backup.store.SavedSettings;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -77,15 +80,9 @@ final class RestoreWorkflow extends WizardWorkflow<RestoreWorkflow.Page> {
         projects = backup.items().stream().map(BackupItem::project).distinct().sorted().toList();
         project.set(
                 item.map(BackupItem::project).or(() -> projects.stream().findFirst()).orElse(""));
-        item.map(BackupItem::name).ifPresent(name::set);
+        item.map(saved -> RestoreNames.propose(saved, context.image())).ifPresent(name::set);
         extent.set(item.isPresent() ? Extent.ITEM : Extent.EVERYTHING);
         watch(List.of(extent, project, name, starts, settings));
-    }
-
-    /// Suggests another name for the item.
-    RestoreWorkflow named(String suggestion) {
-        name.set(suggestion);
-        return this;
     }
 
     @Override
@@ -134,7 +131,7 @@ final class RestoreWorkflow extends WizardWorkflow<RestoreWorkflow.Page> {
                     form.part()
                             .section(Phrase.of("backups.restore.name", item.get().title()))
                             .text("restore-name", name, Phrase.verbatim(item.get().name()))
-                            .note(Phrase.of("backups.restore.name.note"));
+                            .note(() -> nameNote(item.get()), name);
             if (item.get().kind() == BackupItem.Kind.INSTANCE) {
                 one.tick("restore-start", Phrase.of("backups.restore.start.one"), starts);
             }
@@ -156,6 +153,16 @@ final class RestoreWorkflow extends WizardWorkflow<RestoreWorkflow.Page> {
             all.note(Phrase.of("backupsettings.option.absent"));
         }
         some.tick("restore-start", Phrase.of("backups.restore.start"), starts);
+    }
+
+    private Note nameNote(BackupItem saved) {
+        var wanted = name.get().isBlank() ? saved.name() : name.get().strip();
+        if (RestoreNames.isTaken(wanted, saved, context.image())) {
+            return new Note(Tone.CAUTION, Phrase.of("backups.restore.name.taken", wanted));
+        }
+        return RestoreNames.isTaken(saved.name(), saved, context.image())
+                ? new Note(Tone.NEUTRAL, Phrase.of("backups.restore.name.note", saved.name()))
+                : Note.NONE;
     }
 
     private Optional<RestoreSelection> selection() {

@@ -1,0 +1,49 @@
+package dev.pileus.model.internal.backup.restore;
+
+import dev.pileus.model.internal.backup.store.BackupItem;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
+import java.util.List;
+
+/// Finds a name under which an instance or volume can be restored beside the existing ones. Works
+/// from the cached state; the plan checks the name again.
+public final class RestoreNames {
+    private static final int LONGEST_INSTANCE_NAME = 63;
+
+    private RestoreNames() {}
+
+    /// Returns the item's own name if it is free, or else one such as `web-restored-2`.
+    public static String propose(BackupItem item, ClusterImage image) {
+        var name = item.name();
+        for (int attempt = 1; isTaken(name, item, image); attempt++) {
+            var suffix = attempt == 1 ? "-restored" : "-restored-" + attempt;
+            int kept = Math.min(item.name().length(), LONGEST_INSTANCE_NAME - suffix.length());
+            name = item.name().substring(0, kept) + suffix;
+        }
+        return name;
+    }
+
+    /// Returns whether the item's project has an instance of that name, or a volume in its pool.
+    public static boolean isTaken(String name, BackupItem item, ClusterImage image) {
+        return switch (item.kind()) {
+            case INSTANCE -> image.instance(new InstanceKey(item.project(), name)).isPresent();
+            case VOLUME ->
+                    image.definitions().pool(item.pool()).stream()
+                            .flatMap(pool -> pool.usedBy().stream())
+                            .anyMatch(url -> isVolume(url, name, item));
+        };
+    }
+
+    /// Returns whether an entry of a pool's `used_by` is that volume, in the item's project and on
+    /// its member.
+    static boolean isVolume(String url, String name, BackupItem item) {
+        var parts = List.of(url.split("[?&]"));
+        return parts.getFirst().endsWith("/volumes/custom/" + name)
+                && (url.contains("project=")
+                        ? parts.contains("project=" + item.project())
+                        : item.project().equals("default"))
+                && (!url.contains("target=")
+                        || item.member().isEmpty()
+                        || parts.contains("target=" + item.member()));
+    }
+}
