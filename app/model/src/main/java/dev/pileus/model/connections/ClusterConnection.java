@@ -39,6 +39,7 @@ public final class ClusterConnection implements AutoCloseable {
     private final CephServices cephServices;
     private final WorkEvents workEvents = new WorkEvents();
     private volatile ConnectionMark mark;
+    private volatile String name;
 
     /// The connection settings with the pinned fingerprint and certificate authority that currently
     /// apply; both may change when the cluster certificate is replaced.
@@ -59,6 +60,7 @@ public final class ClusterConnection implements AutoCloseable {
         this.logins = connector.via(route).logins();
         this.connection = connection;
         this.current = connection;
+        this.name = connection.name();
         this.client = client;
         this.trust = trust;
         this.server = server;
@@ -89,14 +91,19 @@ public final class ClusterConnection implements AutoCloseable {
         client.protect(other.readOnly());
     }
 
-    /// Returns the settings with which the connection was opened.
+    /// Returns the settings with which the connection was opened, under its present name.
     public SavedConnection connection() {
-        return connection;
+        return connection.renamed(name);
+    }
+
+    /// Sets the name that plans and backups use from now on. Does not save it. Not API.
+    public void rename(String saved) {
+        name = saved;
     }
 
     /// Returns the settings with the certificate that the cluster has now. Not API.
     public SavedConnection current() {
-        return current;
+        return current.renamed(name);
     }
 
     /// Returns the server information that was read when the connection was opened.
@@ -177,7 +184,7 @@ public final class ClusterConnection implements AutoCloseable {
     public SavedConnection withLearnedAddresses() {
         var endpoints = new LinkedHashSet<Endpoint>(connection.endpoints());
         endpoints.addAll(client.endpoints());
-        var now = current;
+        var now = current();
         var authority =
                 now.authority().serverName().isEmpty()
                         ? vouching(now.authority(), client, trust).orElse(now.authority())

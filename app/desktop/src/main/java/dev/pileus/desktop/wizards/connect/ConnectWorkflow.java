@@ -394,6 +394,7 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
     }
 
     private void handOver(Result result) {
+        result.cluster().rename(result.connection().name());
         handedOver = result.cluster();
         finished.accept(result);
     }
