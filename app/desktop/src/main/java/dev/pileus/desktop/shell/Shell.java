@@ -302,6 +302,7 @@ public final class Shell {
         private final ObjectProperty<Optional<ClusterEntry>> open =
                 new SimpleObjectProperty<>(Optional.empty());
         private Consumer<ClusterEntry> opener = _ -> {};
+        private Consumer<String> connector = _ -> {};
 
         /// Returns the modifiable list of the clusters that can be opened, which the cluster picker
         /// and the welcome page show.
@@ -321,6 +322,15 @@ public final class Shell {
         /// Sets the handler that opens a cluster picked by the user.
         public void openWith(Consumer<ClusterEntry> opener) {
             this.opener = opener;
+        }
+
+        /// Sets the handler that connects with a trust token or an address that the user has typed.
+        public void connectWith(Consumer<String> connector) {
+            this.connector = connector;
+        }
+
+        void connect(String typed) {
+            connector.accept(typed);
         }
 
         void pick(ClusterEntry entry) {

@@ -14,6 +14,7 @@ import javafx.fxml.FXML;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
@@ -27,6 +28,7 @@ final class WelcomeController {
     private final Messages messages;
     private final Lifetime lifetime;
 
+    @FXML private TextField target;
     @FXML private Label noEngine;
     @FXML private FlowPane ways;
     @FXML private VBox known;
@@ -50,6 +52,14 @@ final class WelcomeController {
         lifetime.follow(shell.clusters().offered(), this::showKnown);
     }
 
+    /// Hands the input to the wizard, and clears the field, since a token is a secret.
+    @FXML
+    void connect() {
+        var typed = target.getText();
+        target.clear();
+        shell.clusters().connect(typed);
+    }
+
     private void showWays() {
         boolean hasSaved =
                 shell.clusters().offered().stream()
@@ -66,7 +76,7 @@ final class WelcomeController {
         boolean focused = ways.getChildren().stream().anyMatch(Node::isFocused);
         ways.getChildren().setAll(offered.stream().map(this::way).toList());
         if (!ways.getChildren().isEmpty()) {
-            ways.getChildren().getFirst().getStyleClass().addAll("accent", "keyboard-home");
+            ways.getChildren().getFirst().getStyleClass().add("accent");
         }
         if (focused) {
             ways.getChildren().stream().findFirst().ifPresent(Node::requestFocus);

@@ -148,6 +148,9 @@ final class WizardController<P> {
 
     private void showExtra(Optional<WizardError.Remedy> wanted) {
         Widgets.show(extra, wanted.isPresent());
+        if (!workflow.isExtraDestructive()) {
+            extra.getStyleClass().remove("dangerous");
+        }
         wanted.ifPresent(button -> {
             extra.setText(messages.text(button.title()));
             extra.setOnAction(_ -> button.run().run());

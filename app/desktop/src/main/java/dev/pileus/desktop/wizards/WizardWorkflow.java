@@ -159,6 +159,11 @@ public abstract class WizardWorkflow<P> implements AutoCloseable {
         return Optional.empty();
     }
 
+    /// Returns whether the [#extra] button is drawn as one that deletes something.
+    protected boolean isExtraDestructive() {
+        return true;
+    }
+
     /// Returns whether Back jumps to the first page, because the pages in between no longer apply.
     protected boolean settlesPagesBefore(P page) {
         return false;

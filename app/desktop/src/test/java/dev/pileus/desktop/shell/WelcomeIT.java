@@ -68,12 +68,12 @@ class WelcomeIT {
     }
 
     @Test
-    void keepsTheFocusOnTheFirstWayWhileClustersAreFound() {
+    void keepsTheFocusInTheFieldWhileClustersAreFound() {
         Desktop.act(() -> KeyboardHome.focus(console.scene()));
         offer();
         Desktop.settle();
 
-        assertThat(console.find("#way-connect-add", Button.class).isFocused()).isTrue();
+        assertThat(console.node("#welcome-target").isFocused()).isTrue();
     }
 
     @Test

@@ -10,6 +10,7 @@ import dev.pileus.trust.Fingerprint;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import javafx.beans.Observable;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
@@ -18,6 +19,9 @@ import javafx.beans.property.StringProperty;
 
 /// The input of the connect wizard, and its validation. Holds secrets; never log it.
 final class ConnectInputs {
+    /// Matches a JSON object in Base64, also a truncated one, or one after the client's heading.
+    private static final Pattern ENCODED_TOKEN = Pattern.compile("\\beyJ[A-Za-z0-9+/=\\s]{16,}");
+
     /// How the user specifies the server.
     enum Way {
         FOUND,
@@ -121,6 +125,25 @@ final class ConnectInputs {
                 password,
                 passphrase,
                 name);
+    }
+
+    /// Puts a trust token or an address of any kind into its field, and selects that way.
+    void enter(String typed) {
+        var text = typed.strip();
+        var encoded = ENCODED_TOKEN.matcher(text);
+        if (encoded.find()) {
+            way.set(Way.TOKEN);
+            token.set(encoded.group().replaceAll("\\s", ""));
+        } else if (text.startsWith("ssh://")) {
+            way.set(Way.SSH);
+            ssh.set(text);
+        } else if (text.startsWith("unix:") || text.startsWith("/")) {
+            way.set(Way.SOCKET);
+            socket.set(text.replaceFirst("^unix:", ""));
+        } else {
+            way.set(Way.ADDRESS);
+            address.set(text);
+        }
     }
 
     void forgetSecrets() {

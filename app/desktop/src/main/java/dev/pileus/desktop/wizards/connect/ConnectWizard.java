@@ -34,11 +34,19 @@ final class ConnectWizard {
     }
 
     /// Opens the wizard on the page that asks for a server.
-    void ask() {
+    ///
+    /// @param typed a trust token or an address, which is tried at once; may be blank
+    void ask(String typed) {
         var lifetime = begin();
         remotes.refresh();
         var workflow =
                 new ConnectWorkflow(services, remotes, tasks, result -> end(lifetime, result));
+        if (!typed.isBlank()) {
+            workflow.inputs().enter(typed);
+            workflow.next();
+        } else if (remotes.foundNothing()) {
+            workflow.inputs().way.set(ConnectInputs.Way.TOKEN);
+        }
         new WizardDialog(shell, workflow, lifetime).show();
     }
 

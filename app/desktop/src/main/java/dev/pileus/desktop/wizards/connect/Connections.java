@@ -76,6 +76,7 @@ public final class Connections {
     /// Fills the picker, keeps it up to date, and registers the actions for connections and tokens.
     public void start() {
         shell.clusters().openWith(this::pick);
+        shell.clusters().connectWith(this::connect);
         lifetime.follow(remotes.found(), _ -> refresh());
         lifetime.atEnd(wizard::leave);
         remotes.refresh();
@@ -109,14 +110,22 @@ public final class Connections {
                                 WizardDialog.open(
                                         shell,
                                         lifetime,
-                                        _ -> new TokenCheck(tasks, services.connector()))),
+                                        _ ->
+                                                new TokenCheck(
+                                                        tasks,
+                                                        services.connector(),
+                                                        this::connect))),
                 lifetime);
     }
 
     /// Opens the wizard that connects to another cluster, after a confirmation if unfinished work
     /// would be lost.
     public void add() {
-        shell.unfinished().beforeSwitching(wizard::ask);
+        connect("");
+    }
+
+    private void connect(String typed) {
+        shell.unfinished().beforeSwitching(() -> wizard.ask(typed));
     }
 
     /// Opens a cluster along its saved route.
@@ -151,6 +160,12 @@ public final class Connections {
     /// Offers to name the open cluster. The name belongs to its connection, which is saved first.
     public void offerNaming(ClusterConnection cluster, Lifetime shown) {
         var open = shell.clusters().open();
+        shown.follow(
+                open,
+                now ->
+                        now.filter(entry -> entry.origin() == ClusterEntry.Origin.SAVED)
+                                .map(ClusterEntry::name)
+                                .ifPresent(cluster::rename));
         Runnable name =
                 () -> {
                     var before = shell.clusters().openName().orElse("");

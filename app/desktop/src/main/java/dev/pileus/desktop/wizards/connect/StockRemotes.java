@@ -51,6 +51,13 @@ final class StockRemotes {
         return found.getReadOnlyProperty();
     }
 
+    /// Returns whether a read has finished with neither remotes nor errors.
+    boolean foundNothing() {
+        return found.get()
+                .filter(read -> read.offers().isEmpty() && read.problems().isEmpty())
+                .isPresent();
+    }
+
     void refresh() {
         tasks.start(
                 "read stock remotes",

@@ -11,6 +11,7 @@ import dev.pileus.desktop.wizards.CheckList.Check;
 import dev.pileus.desktop.wizards.CheckList.Mark;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.FormWorkflow;
+import dev.pileus.desktop.wizards.WizardWorkflow.WizardError.Remedy;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.IdentityChoice;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.property.SimpleStringProperty;
@@ -39,14 +41,16 @@ final class TokenCheck extends FormWorkflow {
 
     private final Tasks tasks;
     private final Connector connector;
+    private final Consumer<String> connect;
     private final StringProperty token = new SimpleStringProperty("");
     private final ObjectProperty<Map<String, Check>> answers = new SimpleObjectProperty<>(Map.of());
     private Lifetime asking = new Lifetime();
 
-    TokenCheck(Tasks tasks, Connector connector) {
+    TokenCheck(Tasks tasks, Connector connector, Consumer<String> connect) {
         super(tasks, Phrase.of("connect.check.title"), Phrase.of("connect.check.again"));
         this.tasks = tasks;
         this.connector = connector;
+        this.connect = connect;
         watch(List.of(token));
         token.addListener(_ -> finish());
     }
@@ -68,6 +72,20 @@ final class TokenCheck extends FormWorkflow {
     @Override
     protected boolean isEnd(Page page) {
         return true;
+    }
+
+    @Override
+    protected Optional<Remedy> extra(Page page) {
+        return usable(token.get())
+                .filter(read -> read.purpose() == TokenReading.Purpose.CLIENT)
+                .map(_ ->
+                        new Remedy(
+                                Phrase.of("connect.check.use"), () -> connect.accept(token.get())));
+    }
+
+    @Override
+    protected boolean isExtraDestructive() {
+        return false;
     }
 
     private static Optional<TokenReading.Usable> usable(String text) {

@@ -101,14 +101,20 @@ class ConnectWizardIT {
 
         @Test
         void needsNothingButAToken() {
-            window.run("connect.add");
-            window.click("#connect-way-token");
-            window.type("#connect-token", cluster.issueTrustToken("token-only"));
-            window.photograph("token");
-            window.next();
+            window.type("#welcome-target", cluster.issueTrustToken("token-only"));
+            window.click("#welcome-connect");
             window.awaitShown("#connect-name");
+            window.type("#connect-name", "shop");
             window.next();
-            assertThat(window.awaitOpened().cluster().server().isTrusted()).isTrue();
+            var opened = window.awaitOpened().cluster();
+            assertThat(opened.server().isTrusted()).isTrue();
+            assertThat(opened.connection().name())
+                    .as("the name in plans and backups")
+                    .isEqualTo("shop");
+            window.run("token.check");
+            window.type("#token", cluster.issueTrustToken("checked"));
+            window.click("#wizard-extra");
+            window.awaitShown("#connect-name");
         }
 
         @Test

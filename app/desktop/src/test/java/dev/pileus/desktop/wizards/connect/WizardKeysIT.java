@@ -80,6 +80,20 @@ class WizardKeysIT {
     }
 
     @Test
+    void theWelcomeFieldExplainsWhatIsNoAddress() {
+        window.click("#welcome-target");
+        robot.write("no address").push(KeyCode.ENTER);
+        window.awaitShown("#connect-address");
+        assertThat(window.says("“no address” is not an address")).isTrue();
+    }
+
+    @Test
+    void asksForATokenIfNoRemoteWasFound() {
+        window.run("connect.add");
+        assertThat(window.shows("#connect-token")).isTrue();
+    }
+
+    @Test
     void tabLeavesAToken() {
         window.run("connect.add");
         window.click("#connect-way-token");
