@@ -178,6 +178,54 @@ class NetworksIT {
                                 .anyMatch(network -> network.status().equals(status)));
     }
 
+    /// The server keeps the common settings of the first attempt, even those that it refuses.
+    @Test
+    @RealIncus
+    void startsAgainAfterAWrongCommonSetting(IncusCluster cluster) throws Exception {
+        try (var window = open(cluster)) {
+            window.run("network.create");
+            window.type("#definition-name", "again");
+            window.type("#definition-key-ipv4-address", "10.20.0.0/24");
+            window.awaitSaid("such as 10.20.0.1/24");
+            window.photograph("network-wrong-address");
+            assertThat(window.node("#wizard-next").isDisabled()).isTrue();
+            window.choose("#definition-type", "macvlan");
+            window.type("#definition-key-mtu", "1400");
+            window.type("#definition-settings", "gvrp=perhaps");
+            window.click("#wizard-next");
+            window.type("#parent-m1", "lo");
+            window.click("#grid-fill-down");
+            window.click("#wizard-next");
+            window.click("#plan-run");
+            window.awaitNotice("The network is not created");
+            awaitNetwork(window, "again", "Errored");
+            window.dismissNotices();
+
+            window.act("definition.finish", new Entity.Network("default", "again"));
+            window.click("#wizard-extra");
+            window.click("#plan-run");
+            window.awaitNotice("again is deleted");
+            window.awaitImage(
+                    "its deletion",
+                    TIMEOUT,
+                    image -> image.definitions().network("default", "again").isEmpty());
+            window.robot().clickOn("Create again…");
+            window.awaitSaid("“gvrp” must be true or false");
+            window.type("#definition-settings", "");
+            window.click("#wizard-next");
+            window.awaitClickable("#parent-m3");
+            window.click("#wizard-next");
+            window.click("#plan-run");
+
+            awaitNetwork(window, "again", "Created");
+            assertThat(cluster.client("network", "show", "again", "--target", "m3"))
+                    .contains("mtu: \"1400\"", "parent: lo")
+                    .doesNotContain("gvrp", "ipv4");
+            window.dismissNotices();
+            delete(window, "again");
+        }
+    }
+
     /// A member that hangs keeps it waiting.
     @Test
     @RealIncus

@@ -84,8 +84,8 @@ record TourShot(
                                     Map.of(
                                             "#definition-name",
                                             "br0",
-                                            "#definition-settings",
-                                            "ipv4.nat=true")),
+                                            "#definition-key-ipv4-address",
+                                            "10.77.20.1/24")),
                     new TourShot("network-members", View.Place.NETWORKS)
                             .doing("network.create")
                             .typing(Map.of("#definition-name", "br0"))

@@ -23,10 +23,12 @@ import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
@@ -42,6 +44,10 @@ public final class DefinitionActions {
     /// The latest creation request for each pool and network, kept for a retry: the server stores
     /// few settings of a pending or errored one.
     private final Map<Subject, DefinitionRequest> requests = new HashMap<>();
+
+    /// The input of an unfinished pool or network that the user has chosen to delete and create
+    /// again. It fills the next wizard that opens after the deletion.
+    private final Map<Kind, DefinitionRequest> drafts = new EnumMap<>(Kind.class);
 
     /// Creates the actions of a connected cluster.
     ///
@@ -213,20 +219,47 @@ public final class DefinitionActions {
                 () -> DefinitionSurvey.read(kind, begun, context.server(), image),
                 known -> {
                     context.<DefinitionRequest>ask(
-                            done ->
-                                    new DefinitionWorkflow(
-                                            kind,
-                                            begun,
-                                            known,
-                                            context.home("features.networks"),
-                                            context.image(),
-                                            context.server(),
-                                            context.tasks(),
-                                            done),
-                            this::propose);
+                            done -> workflow(kind, begun, known, done), this::propose);
                     begun.ifPresent(this::showLastFailure);
                 },
                 context::report);
+    }
+
+    private DefinitionWorkflow workflow(
+            Kind kind,
+            Optional<DefinitionRequest> begun,
+            DefinitionSurvey survey,
+            Consumer<DefinitionRequest> done) {
+        var image = context.image();
+        var workflow =
+                new DefinitionWorkflow(
+                        kind,
+                        begun,
+                        survey,
+                        context.home("features.networks"),
+                        image,
+                        context.server(),
+                        context.tasks(),
+                        done);
+        var draft = drafts.get(kind);
+        if (begun.isPresent()) {
+            workflow.offerRestart(this::restart);
+        } else if (draft != null && draft.in(image).equals(DefinitionRequest.Presence.NONE)) {
+            workflow.restore(draft);
+            drafts.remove(kind);
+        }
+        return workflow;
+    }
+
+    /// Proposes the deletion of an unfinished pool or network, and afterwards offers the wizard.
+    private void restart(DefinitionRequest draft) {
+        drafts.put(draft.kind(), draft);
+        context.plans()
+                .propose(
+                        Proposal.of(Requests.deletion(draft.entity()))
+                                .undoneBy(
+                                        Phrase.of("definitions.restart.create"),
+                                        () -> define(draft.kind(), Optional.empty())));
     }
 
     private void showLastFailure(DefinitionRequest begun) {
@@ -245,6 +278,7 @@ public final class DefinitionActions {
     private void propose(DefinitionRequest wanted, Runnable edit) {
         var entity = wanted.entity();
         requests.put(entity, wanted);
+        drafts.remove(wanted.kind());
         context.plans()
                 .propose(
                         Proposal.of(new DefinitionChange.Define(wanted))

@@ -1,12 +1,13 @@
 package dev.pileus.desktop.definitions;
 
+import dev.pileus.api.Project;
 import dev.pileus.client.ServerApi;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
-import dev.pileus.desktop.config.ConfigEditor.ConfigLines;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.Note;
 import dev.pileus.desktop.wizards.WizardWorkflow;
+import dev.pileus.desktop.wizards.WizardWorkflow.WizardError.Remedy;
 import dev.pileus.model.definitions.DefinitionKeys;
 import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.definitions.DefinitionRequest.Kind;
@@ -15,6 +16,7 @@ import dev.pileus.model.definitions.DefinitionRequest.Share;
 import dev.pileus.model.definitions.DefinitionSurvey;
 import dev.pileus.model.definitions.MemberDevices;
 import dev.pileus.model.internal.definitions.PoolErasures;
+import dev.pileus.model.internal.forms.CreationForm;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Messages;
@@ -31,7 +33,9 @@ import javafx.beans.property.SimpleIntegerProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.scene.Node;
-import javafx.scene.control.TextArea;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
 
 /// Wizard for a storage pool or network: asks for the common settings, then the member-specific
 /// ones.
@@ -49,10 +53,14 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
     private final StringProperty type = new SimpleStringProperty("");
     private final StringProperty project = new SimpleStringProperty("default");
     private final StringProperty description = new SimpleStringProperty("");
-    private final StringProperty settings = new SimpleStringProperty("");
+    private final CommonSettings settings;
     private final IntegerProperty edits = new SimpleIntegerProperty();
     private final DefinitionKeys keys;
     private Optional<MemberGrid> grid = Optional.empty();
+    private Optional<Consumer<DefinitionRequest>> restart = Optional.empty();
+
+    /// The member-specific input of an earlier attempt, by member name.
+    private Map<String, Map<String, String>> earlier = Map.of();
 
     /// The member-specific configuration already stored for the grid's members, by member name.
     private Map<String, Map<String, String>> defined = Map.of();
@@ -86,16 +94,45 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
         this.finished = finished;
         project.set(within);
         type.set(keys.types().stream().findFirst().orElse(""));
-        begun.ifPresent(known -> {
-            name.set(known.name());
-            type.set(known.type());
-            project.set(known.project());
-            description.set(known.description());
-            settings.set(ConfigLines.write(known.config()));
-        });
-        watch(List.of(name, type, project, description, settings));
+        settings = new CommonSettings(keys, type);
+        begun.ifPresent(this::restore);
+        watch(List.of(name, type, project, description));
+        watch(settings.inputs());
         observe(edits);
         survey.devices().ifPresent(this::makeGrid);
+    }
+
+    /// Fills in the input of an earlier attempt.
+    void restore(DefinitionRequest known) {
+        name.set(known.name());
+        type.set(known.type());
+        project.set(known.project());
+        description.set(known.description());
+        settings.restore(known.config());
+        earlier = known.members();
+    }
+
+    /// Offers to delete the unfinished pool or network.
+    ///
+    /// @param chosen receives the input for a new attempt
+    void offerRestart(Consumer<DefinitionRequest> chosen) {
+        restart = Optional.of(chosen);
+    }
+
+    @Override
+    protected Optional<Remedy> extra(Page page) {
+        return restart.map(chosen ->
+                new Remedy(Phrase.of("definitions.restart"), () -> chosen.accept(draft())));
+    }
+
+    private DefinitionRequest draft() {
+        var members = new TreeMap<>(earlier);
+        grid.map(MemberGrid::values).ifPresent(members::putAll);
+        return new CreationForm(keys, type.get()).restart(definition(name.get(), members), shares);
+    }
+
+    private boolean isErrored() {
+        return begun.filter(known -> known.in(image).isErrored()).isPresent();
     }
 
     @Override
@@ -134,58 +171,47 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
         var form = new Form(messages, shown);
         if (begun.isPresent()) {
             form.heading(Phrase.verbatim(name.get()), Phrase.of("definitions.begun", type.get()));
-        } else {
-            form.section(Phrase.of("definitions.name"))
-                    .text("definition-name", name, Phrase.verbatim(""))
-                    .note(this::nameNote, name)
-                    .section(Phrase.of("definitions." + kind.word + ".type"))
-                    .select("definition-type", type, keys.types());
-            if (kind == Kind.NETWORK && image.definitions().projects().size() > 1) {
-                form.section(Phrase.of("definitions.project"))
-                        .select(
-                                "definition-project",
-                                project,
-                                image.definitions().projects().stream()
-                                        .map(one -> one.name())
-                                        .toList());
-            }
         }
-        if (begun.isPresent() && definition(name.get(), Map.of()).in(image).isErrored()) {
+        if (isErrored()) {
             return form.note(Phrase.of("definitions.settings.kept")).node();
         }
-        form.section(Phrase.of("definitions.description"))
-                .text("definition-description", description, Phrase.verbatim(""))
-                .section(Phrase.of("definitions.settings"))
-                .lines("definition-settings", settings, 4)
-                .note(this::settingsNote, settings, type)
-                .changing(
-                        "definition-keys",
-                        () ->
-                                Optional.of(picker(form))
-                                        .filter(_ -> !keys.common(type.get()).isEmpty()),
-                        type);
+        form.block(begun.isPresent() ? descriptionField(form) : identity(form));
+        settings.addTo(form, shown);
         return form.node();
     }
 
-    /// Returns a picker of the cluster-wide keys of the chosen pool driver or network type;
-    /// choosing one appends it to the settings.
-    private Node picker(Form form) {
-        return new SettingPicker(
-                        form.messages(),
-                        () ->
-                                keys.common(type.get()).stream()
-                                        .filter(option -> !common().containsKey(option.key()))
-                                        .toList(),
-                        key -> {
-                            var before = settings.get().stripTrailing();
-                            settings.set((before.isEmpty() ? "" : before + "\n") + key + "=");
-                            if (form.node().lookup("#definition-settings")
-                                    instanceof TextArea area) {
-                                area.requestFocus();
-                                area.end();
-                            }
-                        })
-                .draw();
+    private Node descriptionField(Form form) {
+        return form.part()
+                .section(Phrase.of("definitions.description"))
+                .text("definition-description", description, Phrase.verbatim(""))
+                .node();
+    }
+
+    /// Draws the name, the type, a network's project and the description in one row.
+    private Node identity(Form form) {
+        var named =
+                form.part()
+                        .section(Phrase.of("definitions.name"))
+                        .text("definition-name", name, Phrase.verbatim(""));
+        var typed =
+                form.part()
+                        .section(Phrase.of("definitions." + kind.word + ".type"))
+                        .select("definition-type", type, keys.types());
+        var row = new HBox(10, named.node(), typed.node());
+
+        var projects = image.definitions().projects().stream().map(Project::name).toList();
+        if (kind == Kind.NETWORK && projects.size() > 1) {
+            row.getChildren()
+                    .add(
+                            form.part()
+                                    .section(Phrase.of("definitions.project"))
+                                    .select("definition-project", project, projects)
+                                    .node());
+        }
+        var described = descriptionField(form);
+        HBox.setHgrow(described, Priority.ALWAYS);
+        row.getChildren().add(described);
+        return new VBox(6, row, form.part().note(this::nameNote, name, project).node());
     }
 
     private Note nameNote() {
@@ -208,18 +234,8 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
         return wanted.matches(kind == Kind.POOL ? "[^/\\s]+" : "[A-Za-z0-9][A-Za-z0-9_.-]{1,14}");
     }
 
-    private Note settingsNote() {
-        var wrong = ConfigLines.firstWrong(settings.get());
-        if (wrong.isPresent()) {
-            return Note.danger("definitions.settings.bad", wrong.get());
-        }
-        return keys.check(type.get(), common())
-                .map(fault -> new Note(fault.tone(), fault.headline()))
-                .orElse(Note.neutral("definitions.settings.note"));
-    }
-
     private Map<String, String> common() {
-        return ConfigLines.read(settings.get());
+        return settings.values();
     }
 
     private Node members(Messages messages, Lifetime shown) {
@@ -227,6 +243,9 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
         form.heading(
                 Phrase.of("definitions." + kind.word + ".where", name.get().strip(), type.get()),
                 Phrase.of(begun.isPresent() ? "definitions.where.rest" : "definitions.where.note"));
+        if (isErrored()) {
+            form.note(Phrase.of("definitions.settings.kept"));
+        }
         grid.ifPresent(present -> {
             form.add(present.draw(messages, shown));
             present.silent(members ->
@@ -235,6 +254,7 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
                             Phrase.of("definitions.silent", String.join(", ", members)),
                             Phrase.of("definitions.silent.detail")));
         });
+
         return form.node();
     }
 
@@ -251,7 +271,7 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
                     isName(name.get().strip())
                             && !isTaken(name.get().strip())
                             && !type.get().isEmpty()
-                            && settingsNote().tone() != Tone.DANGER;
+                            && (isErrored() || settings.isValid());
             case MEMBERS -> grid.filter(MemberGrid::isRight).isPresent();
         };
     }
@@ -282,9 +302,7 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
     /// chosen driver or network type also has.
     private void makeGrid(Map<String, MemberDevices> devices) {
         var wanted = new MemberGrid(type.get(), keys.perMember(type.get()), unready(), devices);
-        grid.map(MemberGrid::values)
-                .or(() -> begun.map(DefinitionRequest::members))
-                .ifPresent(wanted::restore);
+        wanted.restore(grid.map(MemberGrid::values).orElse(earlier));
         if (grid.isEmpty()) {
             shares.forEach((member, share) -> wanted.restore(Map.of(member, share.config())));
             defined = wanted.values();

@@ -68,22 +68,23 @@ record CommonKey(String scope, String section, String name, String input, String
               restricted.devices.gpu allow,block
 
             network addresses
-              ipv4.address string
+              ipv4.address address4
               ipv4.gateway string
               ipv4.nat bool
               ipv4.dhcp bool
-              ipv4.dhcp.ranges string
-              ipv6.address string
+              ipv4.dhcp.ranges ranges
+              ipv6.address address6
               ipv6.nat bool
               dns.domain string
               dns.mode managed,dynamic,none
 
             network link
+              network string
               parent string
               bridge.external_interfaces string
-              bridge.mtu count
-              mtu count
-              vlan count
+              bridge.mtu mtu
+              mtu mtu
+              vlan vlan
 
             storage pool
               source string
@@ -92,6 +93,12 @@ record CommonKey(String scope, String section, String name, String input, String
               rsync.bwlimit string
               rsync.compression bool
               btrfs.mount_options string
+              lvm.use_thinpool bool
+              ceph.cluster_name string
+              ceph.user.name string
+              ceph.osd.pool_name string
+              cephfs.cluster_name string
+              cephfs.user.name string
             """;
     private static final List<CommonKey> ALL =
             Stream.of(TABLE.split("\n\n")).flatMap(CommonKey::parse).toList();

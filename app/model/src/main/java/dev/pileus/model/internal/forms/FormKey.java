@@ -13,7 +13,8 @@ import java.util.Optional;
 
 /// Describes one key of a form.
 ///
-/// @param type as in the metadata, or `size`, `memory` or `count`, which are checked here
+/// @param type as in the metadata, or one that is checked: `size`, `memory`, `count`, or a type of
+///   [NetworkValues]
 /// @param usual the default, as a value or in the server's words; may be empty
 /// @param choices empty for free text
 public record FormKey(
@@ -115,7 +116,7 @@ public record FormKey(
                             default -> true;
                         };
         return fits
-                ? Optional.empty()
+                ? NetworkValues.problem(type, value)
                 : Optional.of(Phrase.of(isSize() ? "forms.problem.size" : "forms.problem.count"));
     }
 
