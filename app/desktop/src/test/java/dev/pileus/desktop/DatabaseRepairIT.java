@@ -175,6 +175,7 @@ class DatabaseRepairIT {
             window.run("cluster.repair");
             window.click("#repair-way-ssh");
             window.type("#repair-host", ssh.host());
+            window.tick("#repair-show-commands");
             window.type("#repair-admin", admin);
             window.photographInAllLooks("repair-by-ssh");
             for (var name : names) {
@@ -228,6 +229,7 @@ class DatabaseRepairIT {
             window.awaitSaid("ssh does not reach " + stranger);
             window.type("#repair-host", host);
         }
+        window.tick("#repair-show-commands");
         window.type("#repair-admin", "/bin/false");
         window.click("#wizard-next");
         window.awaitSaid("The member’s database could not be read.");

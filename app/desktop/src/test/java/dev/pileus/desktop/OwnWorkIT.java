@@ -171,6 +171,7 @@ class OwnWorkIT {
         window.run("cluster.repair");
         window.choose("#repair-member", "m1");
         window.type("#repair-directory", cluster.member("m1").stateDir().toString());
+        window.tick("#repair-show-commands");
         window.type("#repair-admin", cluster.clientProgram() + " admin");
         window.type("#repair-stop", "true");
         window.type("#repair-start", "touch " + started);

@@ -20,6 +20,7 @@ import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.Scene;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Labeled;
@@ -105,6 +106,12 @@ public abstract class TestWindow implements AutoCloseable {
         Desktop.settle();
     }
 
+    /// Ticks a check box, also one that is scrolled out of view.
+    public final void tick(String selector) {
+        awaitClickable(selector);
+        Desktop.act(() -> ((CheckBox) node(selector)).setSelected(true));
+    }
+
     /// Picks one of the texts that a box offers.
     @SuppressWarnings("unchecked")
     public final void choose(String selector, String value) {
@@ -187,7 +194,11 @@ public abstract class TestWindow implements AutoCloseable {
     public final List<String> cutTexts(String selector) {
         var before = FxThread.ask(() -> new Dimension2D(scene().getWidth(), scene().getHeight()));
         var cut = new ArrayList<String>();
-        for (var size : List.of(new Dimension2D(1100, 700), new Dimension2D(1440, 900))) {
+        for (var size :
+                List.of(
+                        new Dimension2D(1100, 700),
+                        new Dimension2D(1280, 720),
+                        new Dimension2D(1440, 900))) {
             resize(size.getWidth(), size.getHeight());
             Desktop.settle();
             FxThread.ask(() -> CutTexts.in(node(selector)))

@@ -175,10 +175,16 @@ final class RepairPages {
                 workflow.access.directory);
         field(form, "directory", workflow.access.directory);
         form.tick("repair-save", Phrase.of("repair.save"), workflow.access.saving);
-        field(form, "admin", workflow.access.admin);
-        field(form, "stop", workflow.access.stop);
-        field(form, "start", workflow.access.start);
-        return form;
+        var fields = form();
+        field(fields, "admin", workflow.access.admin);
+        field(fields, "stop", workflow.access.stop);
+        field(fields, "start", workflow.access.start);
+        lifetime.follow(workflow.showsCommands, shown -> Widgets.show(fields.node(), shown));
+        return form.tick(
+                        "repair-show-commands",
+                        Phrase.of("repair.showCommands"),
+                        workflow.showsCommands)
+                .block(fields.node());
     }
 
     private static void field(Form form, String name, StringProperty value) {

@@ -38,7 +38,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.animation.PauseTransition;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
@@ -56,6 +58,7 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
     private final ClientRoute route;
     private final Supplier<HostInquiry> hosts;
     final MemberAccess access;
+    final BooleanProperty showsCommands = new SimpleBooleanProperty();
     private final InstantSource time;
     private final Consumer<StepPlan> finished;
 
