@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// No name or heading is cut, in either language, in a small and in a usual window.
+/// No name or heading is cut, in either language, at 1100x700, 1280x720 and 1440x900.
 @ExtendWith(Desktop.class)
 @Slow
 class CutTextsIT {
@@ -32,6 +32,17 @@ class CutTextsIT {
                     new Entity.Project("default"),
                     new Entity.Network("default", "incusbr0"),
                     new Entity.StoragePool("local"));
+
+    private static final List<String> WIZARDS =
+            List.of(
+                    "connect.add",
+                    "network.create",
+                    "pool.create",
+                    "instance.create",
+                    "image.import",
+                    "profile.create",
+                    "project.create",
+                    "member.add");
 
     @TempDir private Path settings;
     private final Map<String, List<String>> cut = new LinkedHashMap<>();
@@ -65,7 +76,40 @@ class CutTextsIT {
             Desktop.act(shell::closeDialog);
             window.run("cluster.repair");
             window.awaitClickable(".facts-table");
+            window.tick("#repair-show-commands");
+            window.awaitClickable("#repair-stop");
             check(window, "repair", ".dialog-card");
+        }
+        assertThat(cut).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void wizardsAndFailedCreationsShowWholeTexts(Language language) throws Exception {
+        try (var server = ServedSample.start(Map.of());
+                var window = new LiveConsole(settings)) {
+            var shell = window.console().shell();
+            Desktop.act(() -> shell.speak(language));
+            window.resize(1280, 720);
+            check(window, "welcome", ".root");
+
+            ServedSample.failCreations(server);
+            ServedSample.connect(window, server);
+            for (var action : WIZARDS) {
+                window.run(action);
+                checkWizard(window, action + "-" + language);
+            }
+            for (var entity :
+                    List.of(
+                            new Entity.Network("default", "half"),
+                            new Entity.StoragePool("half"))) {
+                var name = "failed-" + entity.getClass().getSimpleName() + "-" + language;
+                Desktop.act(() -> EntitySource.show(entity, shell));
+                window.awaitClickable("#do-definition-finish");
+                check(window, name + "-inspector", ".root");
+                window.click("#do-definition-finish");
+                checkWizard(window, name);
+            }
         }
         assertThat(cut).isEmpty();
     }
@@ -88,6 +132,13 @@ class CutTextsIT {
             window.showColumns("#table-members", "roles", "domain", "groups", "url", "message");
             assertThat(window.cutTexts("#view")).anyMatch(text -> text.contains("beyond the edge"));
         }
+    }
+
+    private void checkWizard(LiveConsole window, String name) {
+        window.awaitClickable("#wizard-cancel");
+        check(window, name, ".dialog-card");
+        Desktop.photograph(window.scene(), "whole-" + name);
+        window.click("#wizard-cancel");
     }
 
     private void checkBackups(LiveConsole window) throws IOException {

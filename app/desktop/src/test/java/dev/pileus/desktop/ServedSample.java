@@ -71,6 +71,19 @@ final class ServedSample {
         return odd;
     }
 
+    /// Replaces the pools and networks by one of each, named `half`, whose creation has failed.
+    static void failCreations(OddServer server) {
+        var answers = new HashMap<String, Object>();
+        add(answers, "storage-pools", "half", Map.of("driver", "zfs", "status", "Errored"));
+        add(
+                answers,
+                "networks",
+                "half",
+                Map.of("type", "bridge", "managed", true, "status", "Errored"));
+        answers.forEach((path, answer) ->
+                server.tells("/1.0" + path, Json.mapper().writeValueAsString(answer)));
+    }
+
     /// Returns an instance with a long name and a reason not to move.
     private static Instance tied() {
         ObjectNode instance =

@@ -5,6 +5,7 @@ import dev.pileus.desktop.cluster.EntitySource;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.inspector.DetailPage.DetailTab;
 import dev.pileus.desktop.inspector.Inspector;
+import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
@@ -33,11 +34,18 @@ public record FormTabs(ClusterContext context, ConfigForms forms) {
                         "form.edit",
                         Phrase.of("forms.edit"),
                         MaterialDesignT.TUNE,
-                        ConfigForms::hasForm,
+                        subject -> ConfigForms.hasForm(subject) && !isUnfinished(subject),
                         this::open));
         context.shell()
                 .search()
                 .add(new FieldSearch(context, forms, this::open), context.lifetime());
+    }
+
+    /// Returns whether a pool or network is not created yet; servers refuse to change its common
+    /// keys.
+    private boolean isUnfinished(Subject subject) {
+        return subject instanceof Entity entity
+                && DefinitionRequest.presence(entity, context.image().definitions()).isUnfinished();
     }
 
     private void open(Subject subject) {
