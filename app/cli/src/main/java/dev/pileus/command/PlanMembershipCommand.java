@@ -4,6 +4,7 @@ import dev.pileus.model.internal.join.MembershipRequest;
 import dev.pileus.model.internal.join.server.JoinTarget;
 import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.internal.wiring.Contexts;
+import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -107,6 +108,10 @@ abstract class PlanMembershipCommand extends ConsoleCommand {
 
         @Override
         MembershipRequest request(JoinTarget target, Invocation invocation) {
+            if (from.isEmpty() && !cluster.isEmpty()) {
+                throw new CommandFailure(
+                        Phrase.of("joining.command.clusterAlone"), CommandFailure.USAGE);
+            }
             var options = new BackupLocationOptions();
             options.from = from.orElse("");
             options.cluster = cluster;
