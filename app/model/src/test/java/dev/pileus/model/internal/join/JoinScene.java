@@ -134,7 +134,9 @@ public final class JoinScene {
                 "default",
                 RootDisks.pool(guest.instance()),
                 guest.name(),
-                "uuid-" + guest.name(),
+                guest.config().entrySet().stream()
+                        .filter(entry -> entry.getKey().matches("volatile.(uuid|idmap.*)"))
+                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)),
                 DataItem.Power.RUNNING,
                 List.of(),
                 guest.instance(),

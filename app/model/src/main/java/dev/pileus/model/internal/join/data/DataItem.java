@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// drops.
 ///
 /// @param pool empty if the cluster does not tell an instance's pool
-/// @param uuid an instance's; empty if it is unknown
+/// @param keys those of an instance's [#KEPT_KEYS] that could be read
 /// @param instance null unless its configuration could be read
 /// @param volume null unless it is a custom volume that had a record
 public record DataItem(
@@ -28,11 +28,15 @@ public record DataItem(
         String project,
         String pool,
         String name,
-        String uuid,
+        Map<String, String> keys,
         Power power,
         List<Snapshot> snapshots,
         @Nullable Instance instance,
         @Nullable StorageVolume volume) {
+    /// The keys that are saved even if the rest of an instance's configuration cannot be read.
+    static final List<String> KEPT_KEYS =
+            List.of("volatile.uuid", "volatile.idmap.base", "volatile.idmap.next");
+
     public enum Type {
         INSTANCE,
         VOLUME,
@@ -52,7 +56,8 @@ public record DataItem(
     public record Snapshot(String name, String description, @Nullable Instant expiresAt) {}
 
     public DataItem {
-        Stream.of(type, project, pool, name, uuid, power).forEach(Objects::requireNonNull);
+        Stream.of(type, project, pool, name, power).forEach(Objects::requireNonNull);
+        keys = Map.copyOf(keys);
         snapshots = List.copyOf(snapshots);
     }
 
@@ -69,7 +74,7 @@ public record DataItem(
                 found.project(),
                 found.pool(),
                 found.name(),
-                "",
+                Map.of(),
                 Power.STOPPED,
                 List.of(),
                 null,
@@ -97,9 +102,9 @@ public record DataItem(
 
     /// Returns what tells the item from a namesake; empty without a record.
     public Optional<DataIdentity> identity() {
-        if (!uuid.isEmpty()) {
+        if (!uuid().isEmpty()) {
             return Optional.of(
-                    new DataIdentity(DataIdentity.Kind.INSTANCE, project + "/" + name, uuid));
+                    new DataIdentity(DataIdentity.Kind.INSTANCE, project + "/" + name, uuid()));
         }
         return Optional.ofNullable(instance)
                 .map(DataIdentity::of)
@@ -113,7 +118,8 @@ public record DataItem(
 
     /// Returns whether an instance of this name has another UUID than the saved one.
     public boolean isOtherThan(Instance found) {
-        return !uuid.isEmpty() && !List.of("", uuid).contains(found.volatileKey("volatile.uuid"));
+        return !uuid().isEmpty()
+                && !List.of("", uuid()).contains(found.volatileKey("volatile.uuid"));
     }
 
     /// Returns whether this is an instance that may attach a volume. Without its record, the
@@ -137,10 +143,15 @@ public record DataItem(
     }
 
     public DataItem withoutRecord() {
-        return new DataItem(type, project, pool, name, "", Power.STOPPED, List.of(), null, null);
+        return new DataItem(
+                type, project, pool, name, Map.of(), Power.STOPPED, List.of(), null, null);
+    }
+
+    private String uuid() {
+        return keys.getOrDefault("volatile.uuid", "");
     }
 
     DataItem with(Power other) {
-        return new DataItem(type, project, pool, name, uuid, other, snapshots, instance, volume);
+        return new DataItem(type, project, pool, name, keys, other, snapshots, instance, volume);
     }
 }

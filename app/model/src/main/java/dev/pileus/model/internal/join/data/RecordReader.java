@@ -113,7 +113,7 @@ public final class RecordReader {
 
     private List<DataItem> instances(Map<List<String>, List<DataItem.Snapshot>> snapshots) {
         var powers = database.values(Instance.LAST_POWER);
-        var uuids = database.values("volatile.uuid").orElse(Map.of());
+        var stored = Reads.byKey(DataItem.KEPT_KEYS, database::values);
         var items = new ArrayList<DataItem>();
         for (var instance : member.isEmpty() ? image.instances() : image.instancesOn(member)) {
             var power =
@@ -127,9 +127,7 @@ public final class RecordReader {
                             instance.project(),
                             pool(instance),
                             instance.name(),
-                            uuids.getOrDefault(
-                                    InstanceKey.of(instance),
-                                    instance.volatileKey("volatile.uuid")),
+                            keptKeys(instance, stored),
                             power,
                             snapshots.getOrDefault(
                                     List.of(instance.project(), "", instance.name()), List.of()),
@@ -137,6 +135,19 @@ public final class RecordReader {
                             null));
         }
         return items;
+    }
+
+    private static Map<String, String> keptKeys(
+            Instance instance, Map<String, Map<InstanceKey, String>> stored) {
+        var keys = new HashMap<String, String>();
+        for (var key : DataItem.KEPT_KEYS) {
+            keys.put(
+                    key,
+                    stored.getOrDefault(key, Map.of())
+                            .getOrDefault(InstanceKey.of(instance), instance.volatileKey(key)));
+        }
+        keys.values().removeIf(String::isEmpty);
+        return keys;
     }
 
     /// Incus and LXD list only the name and the type of a dead member's instance.
@@ -182,7 +193,7 @@ public final class RecordReader {
                                 volume.project(),
                                 pool,
                                 volume.name(),
-                                "",
+                                Map.of(),
                                 DataItem.Power.STOPPED,
                                 snapshots.getOrDefault(
                                         List.of(volume.project(), pool, volume.name()), List.of()),

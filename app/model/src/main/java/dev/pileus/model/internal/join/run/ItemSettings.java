@@ -108,8 +108,8 @@ record ItemSettings(DataItem item, String member) {
         }
     }
 
-    /// Keeps the recovered `volatile` keys, which describe the files as they are on this host,
-    /// except for the MAC addresses and the power state.
+    /// Keeps the recovered `volatile` keys, except for the MAC addresses, an isolated ID map and
+    /// the power state.
     InstanceUpdate updateOf(Instance recovered) {
         var saved = Objects.requireNonNullElse(item.instance(), recovered);
         var config = new HashMap<>(recovered.config());
@@ -118,6 +118,11 @@ record ItemSettings(DataItem item, String member) {
             if (!isVolatile(entry.getKey()) || entry.getKey().matches("volatile\\..+\\.hwaddr")) {
                 config.put(entry.getKey(), entry.getValue());
             }
+        }
+        // An import deals out the isolated ID ranges anew, but the snapshots of attached volumes
+        // keep the owners of the old range.
+        if (!item.keys().getOrDefault("volatile.idmap.base", "0").equals("0")) {
+            config.putAll(item.keys());
         }
         // A stop does not rewrite the record on the disk, so the next boot would start the
         // instance.

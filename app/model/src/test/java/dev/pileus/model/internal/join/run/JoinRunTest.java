@@ -98,7 +98,7 @@ class JoinRunTest {
     }
 
     @Test
-    void aRecoveredInstanceGetsItsSavedKeysAndKeepsItsIdMap() {
+    void aRecoveredInstanceGetsItsSavedKeysAndIdRange() {
         var recovered =
                 Guest.stopped("web")
                         .with("user.removed", "x")
@@ -114,8 +114,10 @@ class JoinRunTest {
                                 "saved",
                                 "volatile.eth0.hwaddr",
                                 "00:16:3e:00:00:01",
+                                "volatile.uuid",
+                                "uuid-web",
                                 "volatile.idmap.base",
-                                "2",
+                                "1",
                                 Instance.LAST_POWER,
                                 "STOPPED"));
     }
