@@ -65,6 +65,8 @@ class CutTextsIT {
                 check(window, entity.name(), ".root");
             }
             for (var entity : PAGES) {
+                Desktop.act(() -> EntitySource.show(entity, shell));
+                check(window, entity.getClass().getSimpleName(), ".root");
                 Desktop.act(() -> shell.views().openPage(entity, ""));
                 checkTabs(window, entity.getClass().getSimpleName(), ".entity-page");
             }

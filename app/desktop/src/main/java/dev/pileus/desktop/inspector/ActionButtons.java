@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
-import javafx.scene.layout.HBox;
+import javafx.scene.layout.Pane;
 
 /// Shows the actions for the inspected entity: up to three as buttons, and all in the menu. Hides
 /// the button row if there are none.
@@ -22,7 +22,7 @@ final class ActionButtons {
 
     private final Actions actions;
     private final Messages messages;
-    private final HBox place;
+    private final Pane place;
     private final MenuButton menu;
     private final Label note;
     private List<Offer> shown = List.of();
@@ -31,7 +31,7 @@ final class ActionButtons {
     /// Creates the inspector's action buttons, hidden until an entity has actions.
     ///
     /// @param note shows why the disabled buttons are unavailable
-    ActionButtons(Actions actions, Messages messages, HBox place, MenuButton menu, Label note) {
+    ActionButtons(Actions actions, Messages messages, Pane place, MenuButton menu, Label note) {
         this.actions = actions;
         this.messages = messages;
         this.place = place;

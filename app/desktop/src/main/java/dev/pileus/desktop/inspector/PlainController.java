@@ -10,7 +10,7 @@ import dev.pileus.model.text.Tone;
 import javafx.fxml.FXML;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
-import javafx.scene.layout.HBox;
+import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
@@ -26,7 +26,7 @@ final class PlainController {
     @FXML private MenuButton more;
     @FXML private Label status;
     @FXML private VBox facts;
-    @FXML private HBox buttons;
+    @FXML private Pane buttons;
     @FXML private Label note;
 
     private Facts lines;
