@@ -34,7 +34,6 @@ import okhttp3.Protocol;
 import okhttp3.Response;
 import okhttp3.TlsVersion;
 import org.jspecify.annotations.Nullable;
-import org.newsclub.net.unix.AFUNIXSocketFactory;
 
 /// The OkHttp clients under one [ServerClient]: one for direct connections, and one for each routed
 /// endpoint or unix socket, over one pool of connections and threads. Thread-safe.
@@ -165,7 +164,7 @@ final class HttpClients implements AutoCloseable {
 
     private OkHttpClient socketClient(Endpoint.Unix endpoint) {
         return network.newBuilder()
-                .socketFactory(new AFUNIXSocketFactory.FactoryArg(endpoint.socket().toString()))
+                .socketFactory(new LocalSockets(endpoint.socket()))
                 .dns(host -> List.of(InetAddress.getLoopbackAddress()))
                 .proxy(Proxy.NO_PROXY)
                 .build();

@@ -3,6 +3,7 @@ package dev.pileus.runtime;
 import dev.pileus.api.ApiException;
 import dev.pileus.base.internal.ProgramResult;
 import dev.pileus.base.internal.Subprocess;
+import dev.pileus.base.internal.ThisSystem;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -60,7 +61,7 @@ public final class HostProgram {
 
     /// Looks up an executable in the standard system directories; empty if the host lacks it.
     public static Optional<Path> find(String name) {
-        return Subprocess.find(name, SEARCHED);
+        return ThisSystem.isLinux() ? Subprocess.find(name, SEARCHED) : Optional.empty();
     }
 
     /// Runs the program and waits for it to exit. A non-zero exit code is returned, not thrown.
@@ -68,6 +69,8 @@ public final class HostProgram {
     /// @throws ApiException 500 if it cannot be started, or exceeds the timeout or the output limit
     public ProgramResult run(Duration timeout) throws InterruptedException {
         var name = command.getFirst();
+        // A program of the same name takes other options on macOS and Windows.
+        LinuxOnly.require("Running " + name);
         try {
             return Subprocess.start(builder())
                     .input(input)

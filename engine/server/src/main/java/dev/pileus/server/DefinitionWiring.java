@@ -1,6 +1,7 @@
 package dev.pileus.server;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.base.internal.ThisSystem;
 import dev.pileus.domain.definitions.Definition.HostTask;
 import dev.pileus.domain.images.ImagesService.ProjectImages;
 import dev.pileus.domain.instances.InstanceMemberHooks;
@@ -34,6 +35,7 @@ import dev.pileus.runtime.drivers.NetworkDrivers;
 import dev.pileus.runtime.drivers.PoolDrivers;
 import dev.pileus.runtime.lxc.LxcSyntax;
 import dev.pileus.runtime.network.LinuxInterfaces;
+import dev.pileus.runtime.resources.JvmHardware;
 import dev.pileus.runtime.resources.LinuxHardware;
 import dev.pileus.server.http.Routes;
 import dev.pileus.server.http.TargetForwarding;
@@ -108,9 +110,13 @@ final class DefinitionWiring {
         warnings =
                 new WarningsService(
                         base.global, base.sources.time(), base.sources.ids(), base.events);
+        var architecture = base.facts.architectures().getFirst();
         resources =
                 new ResourcesService(
-                        new LinuxHardware(files, base.facts.architectures().getFirst()), pools);
+                        ThisSystem.isLinux()
+                                ? new LinuxHardware(files, architecture)
+                                : new JvmHardware(architecture),
+                        pools);
     }
 
     /// Returns the hooks that run when a member joins or is removed.

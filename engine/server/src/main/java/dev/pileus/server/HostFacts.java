@@ -1,6 +1,7 @@
 package dev.pileus.server;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.base.internal.ThisSystem;
 import dev.pileus.client.ThisProgram;
 import dev.pileus.domain.Interrupts;
 import dev.pileus.domain.members.Architecture;
@@ -25,7 +26,7 @@ final class HostFacts {
         var release = release();
         return new ServerFacts(
                 ThisProgram.VERSION,
-                Files.readString(HOST_NAME).strip(),
+                ThisSystem.isLinux() ? Files.readString(HOST_NAME).strip() : "localhost",
                 System.getProperty("os.name", ""),
                 System.getProperty("os.version", ""),
                 architectures(System.getProperty("os.arch", "")),

@@ -1,5 +1,7 @@
 package dev.pileus.server;
 
+import dev.pileus.base.internal.ThisSystem;
+import dev.pileus.client.login.internal.OwnerOnlyDirectory;
 import dev.pileus.runtime.FileModes;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -9,7 +11,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 
 /// The directory with all of a member's state, locked so that only one daemon uses it at a time.
 final class StateDirectory implements AutoCloseable {
@@ -37,6 +38,9 @@ final class StateDirectory implements AutoCloseable {
         requireShort(path.resolve(SOCKET));
         try {
             FileModes.createDirectory(path, MODE);
+            if (ThisSystem.isWindows()) {
+                restrictToOwner(path);
+            }
         } catch (FileSystemException e) {
             var reason = e.getReason() == null ? "it cannot be made" : e.getReason();
             throw new IOException("cannot keep anything in " + path + ": " + reason, e);
@@ -55,9 +59,18 @@ final class StateDirectory implements AutoCloseable {
         throw new IOException("another daemon runs in " + path);
     }
 
+    /// Protects the keys, the database and the port file by an access list, which they inherit.
+    private static void restrictToOwner(Path path) throws IOException {
+        if (!Files.getFileStore(path).supportsFileAttributeView("acl")) {
+            throw new IOException(
+                    path + " is on a drive without access lists: choose one with NTFS");
+        }
+        OwnerOnlyDirectory.createFor(path.resolve(SOCKET));
+    }
+
     private static void requireShort(Path socket) throws IOException {
         var length = socket.toString().getBytes(StandardCharsets.UTF_8).length;
-        if (length > LONGEST_SOCKET) {
+        if (length > LONGEST_SOCKET && !ThisSystem.isWindows()) {
             throw new IOException(
                     "the path of the socket %s has %d bytes, and the system allows %d: choose a state directory with a shorter path"
                             .formatted(socket, length, LONGEST_SOCKET));
@@ -70,11 +83,7 @@ final class StateDirectory implements AutoCloseable {
 
     /// Returns the database directory, creating it with mode 0700 if it is missing.
     Path databases() throws IOException {
-        var databases = path.resolve("database");
-        Files.createDirectories(
-                databases,
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        return databases;
+        return FileModes.createPrivateDirectories(path.resolve("database"));
     }
 
     /// Returns the scratch directory, after deleting the files that an earlier daemon left in it.

@@ -1,5 +1,6 @@
 package dev.pileus.model.sandbox;
 
+import dev.pileus.base.internal.EngineLauncher;
 import dev.pileus.base.internal.Subprocess;
 import dev.pileus.client.Endpoint;
 import dev.pileus.model.internal.connections.SandboxServers;
@@ -16,7 +17,6 @@ import java.util.function.Consumer;
 /// the system property `pileus.door`. The members outlive the console; `./pileus sandbox down`
 /// stops them.
 public final class SandboxProgram {
-    private static final String DOOR = "pileus.door";
 
     private final String door;
 
@@ -26,7 +26,7 @@ public final class SandboxProgram {
 
     /// Returns the launcher that started this console; empty if it was started another way.
     public static Optional<SandboxProgram> ofThisConsole() {
-        return Optional.ofNullable(System.getProperty(DOOR)).map(SandboxProgram::at);
+        return EngineLauncher.ofThisProcess().map(EngineLauncher::script).map(SandboxProgram::at);
     }
 
     static SandboxProgram at(String door) {
@@ -69,7 +69,8 @@ public final class SandboxProgram {
 
     private String run(Consumer<String> progress, String... command)
             throws SandboxException, IOException, InterruptedException {
-        var words = new ArrayList<>(List.of(door, "sandbox"));
+        var words = new ArrayList<>(new EngineLauncher(door).admin());
+        words.add("sandbox");
         words.addAll(List.of(command));
         var last = new AtomicReference<>("");
         Consumer<String> listener =
@@ -79,7 +80,11 @@ public final class SandboxProgram {
                     progress.accept(step);
                 };
         // A cancellation ends only the launcher; started members keep running.
-        var ended = Subprocess.start(new ProcessBuilder(words)).onErrorLine(listener).await();
+        var ended =
+                Subprocess.start(new ProcessBuilder(words))
+                        .onErrorLine(listener)
+                        .leavingDaemons()
+                        .await();
         if (!ended.succeeded()) {
             throw new SandboxException(String.valueOf(last.get()));
         }

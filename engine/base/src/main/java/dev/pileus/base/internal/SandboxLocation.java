@@ -9,7 +9,11 @@ public final class SandboxLocation {
     private SandboxLocation() {}
 
     public static Path ofThisUser() {
-        return standard(ProcessVariables.ofThisProcess(), System.getProperty("user.name"));
+        var environment = ProcessVariables.ofThisProcess();
+        var local = environment.getOrDefault("LOCALAPPDATA", "");
+        return ThisSystem.isWindows() && !local.isEmpty()
+                ? Path.of(local, "Pileus", "sandbox")
+                : standard(environment, System.getProperty("user.name"));
     }
 
     /// Returns the default directory. Avoids root's home, which other users cannot traverse: a

@@ -1,6 +1,7 @@
 package dev.pileus.cli.sandbox;
 
 import dev.pileus.base.internal.Retry;
+import dev.pileus.base.internal.ThisSystem;
 import dev.pileus.cli.base.CommandException;
 import dev.pileus.cli.base.DaemonLock;
 import dev.pileus.cli.sandbox.SandboxFolder.SandboxMember;
@@ -41,6 +42,11 @@ final class MemberProcess {
                     """,
                     "pileus-sandbox");
 
+    /// A shell wrapper for macOS, which lacks `setsid`. Windows needs none: Java gives a process
+    /// with redirected streams a hidden console of its own.
+    private static final List<String> IGNORING_TERMINAL =
+            List.of("/bin/sh", "-c", "trap '' HUP INT TSTP; exec \"$@\"", "pileus-sandbox");
+
     private static final int LINES = 12;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
@@ -77,9 +83,11 @@ final class MemberProcess {
     /// @param program makes the command line of a daemon from its state directory
     void start(Function<Path, List<String>> program) {
         var command = new ArrayList<String>();
-        if (Files.isExecutable(SESSION)) {
+        if (ThisSystem.isLinux() && Files.isExecutable(SESSION)) {
             command.add(SESSION.toString());
             command.addAll(SUPERVISOR);
+        } else if (!ThisSystem.isLinux() && !ThisSystem.isWindows()) {
+            command.addAll(IGNORING_TERMINAL);
         }
         command.addAll(program.apply(member.folder()));
         try {
@@ -88,7 +96,8 @@ final class MemberProcess {
                             .redirectErrorStream(true)
                             .redirectOutput(ProcessBuilder.Redirect.appendTo(member.log().toFile()))
                             .redirectInput(
-                                    ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
+                                    ProcessBuilder.Redirect.from(
+                                            ProcessBuilder.Redirect.DISCARD.file()))
                             .start();
             Files.writeString(note(), identity(process.toHandle()) + System.lineSeparator());
         } catch (IOException e) {
@@ -148,7 +157,7 @@ final class MemberProcess {
         var status = Path.of("/proc", Long.toString(process.pid()), "stat");
         try {
             var started =
-                    Files.isDirectory(Path.of("/proc/self"))
+                    ThisSystem.isLinux() && Files.isDirectory(Path.of("/proc/self"))
                             ? startTime(Files.readString(status))
                             : process.info().startInstant().map(Instant::toString).orElse("");
             return process.pid() + " " + started;

@@ -1,5 +1,6 @@
 package dev.pileus.cli.sandbox;
 
+import dev.pileus.base.internal.EngineLauncher;
 import dev.pileus.base.internal.SandboxLocation;
 import dev.pileus.cli.base.CommandException;
 import java.io.PrintWriter;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -143,7 +145,7 @@ public final class SandboxCommand implements Runnable {
     }
 
     private String options() {
-        return directory == null ? "" : " --dir " + folder().path();
+        return directory == null ? "" : " --dir " + SandboxReport.word(folder().path().toString());
     }
 
     private SandboxFolder folder() {
@@ -151,15 +153,16 @@ public final class SandboxCommand implements Runnable {
                 Optional.ofNullable(directory).orElseGet(SandboxLocation::ofThisUser));
     }
 
-    /// Returns a function that builds a daemon's command line from its state directory. The command
-    /// uses the launcher script, the only place that has the JVM flags.
+    /// Returns a function that builds a daemon's command line from its state directory.
     private static Function<Path, List<String>> daemon() {
-        var door = System.getProperty("pileus.door");
-        if (door == null) {
-            throw new CommandException(
-                    "start it through ./pileus, which knows how to start daemons");
-        }
-        return state -> List.of(door, "engine", "daemon", "--state-dir", state.toString());
+        var daemon =
+                EngineLauncher.ofThisProcess()
+                        .orElseThrow(() ->
+                                new CommandException(
+                                        "start it through ./pileus, which knows how to start daemons"))
+                        .daemon();
+        return state ->
+                Stream.concat(daemon.stream(), Stream.of("--state-dir", state.toString())).toList();
     }
 
     private void print(String text) {

@@ -3,6 +3,7 @@ package dev.pileus.cli.sandbox;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import dev.pileus.base.internal.ThisSystem;
 import dev.pileus.cli.base.CommandException;
 import dev.pileus.trust.files.DirectoryMounts;
 import dev.pileus.trust.files.DirectoryTree;
@@ -145,7 +146,9 @@ final class SandboxFolder {
     }
 
     private void checkLength(SandboxMember member) {
-        if (member.socket().toString().getBytes(StandardCharsets.UTF_8).length > LONGEST_SOCKET) {
+        if (!ThisSystem.isWindows()
+                && member.socket().toString().getBytes(StandardCharsets.UTF_8).length
+                        > LONGEST_SOCKET) {
             throw new CommandException(
                     "%s is too long for unix sockets, choose a shorter one with --dir"
                             .formatted(folder));

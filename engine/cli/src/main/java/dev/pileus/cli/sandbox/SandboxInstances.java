@@ -10,6 +10,7 @@ import dev.pileus.api.Operation;
 import dev.pileus.api.Profile.ProfileUpdate;
 import dev.pileus.api.StoragePool.NewStoragePool;
 import dev.pileus.base.internal.Retry;
+import dev.pileus.base.internal.ThisSystem;
 import dev.pileus.cli.base.CommandException;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ClientException;
@@ -62,7 +63,7 @@ final class SandboxInstances {
     }
 
     private static boolean isRoot() {
-        return "root".equals(System.getProperty("user.name"));
+        return ThisSystem.isLinux() && "root".equals(System.getProperty("user.name"));
     }
 
     /// Creates the missing demo instances and starts the stopped ones.
@@ -73,7 +74,8 @@ final class SandboxInstances {
             return;
         }
         if (!isRoot()) {
-            throw new CommandException("only root can start them");
+            throw new CommandException(
+                    ThisSystem.isLinux() ? "only root can start them" : "containers need Linux");
         }
         try {
             requirePool();

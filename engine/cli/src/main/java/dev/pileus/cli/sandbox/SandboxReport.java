@@ -2,6 +2,7 @@ package dev.pileus.cli.sandbox;
 
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Instance;
+import dev.pileus.base.internal.ThisSystem;
 import dev.pileus.cli.sandbox.SandboxFolder.SandboxMember;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ClientSettings;
@@ -79,7 +80,17 @@ final class SandboxReport {
         }
     }
 
+    /// Quotes a path for a hint on Windows, where home directories often have spaces.
+    static String word(String path) {
+        return ThisSystem.isWindows() ? '"' + path + '"' : path;
+    }
+
     private static String next(SandboxMember member, String options) {
+        if (!ThisSystem.isLinux()) {
+            // The stock clients use a local socket only on Linux.
+            return "%nLook at it:  %1$s --connect %2$s%nStop it:     %1$s sandbox down%3$s%n"
+                    .formatted(COMMAND, word("unix:" + member.socket()), options);
+        }
         return """
 
         Look at it:  %1$s --connect unix:%2$s

@@ -2,6 +2,8 @@ package dev.pileus.domain.storage;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.StoragePool;
+import dev.pileus.base.internal.FileNames;
+import dev.pileus.base.internal.ThisSystem;
 import dev.pileus.database.Reader;
 import dev.pileus.domain.Urls;
 import dev.pileus.domain.definitions.Definition;
@@ -95,7 +97,10 @@ final class PoolKind implements DefinitionKind {
             throw new ApiException(400, "Storage name cannot contain white space");
         }
         // Rejects `.`, `..` and control characters, since the pool name becomes a directory name.
-        if (name.equals(".") || name.equals("..") || name.chars().anyMatch(c -> c < ' ')) {
+        if (name.equals(".")
+                || name.equals("..")
+                || name.chars().anyMatch(c -> c < ' ')
+                || (ThisSystem.isWindows() && !FileNames.portable(name).equals(name))) {
             throw new ApiException(400, "Invalid storage pool name \"%s\"".formatted(name));
         }
     }

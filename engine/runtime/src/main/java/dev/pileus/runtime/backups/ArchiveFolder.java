@@ -7,6 +7,8 @@ import dev.pileus.domain.backups.Archives;
 import dev.pileus.domain.backups.Archives.ArchiveWriter;
 import dev.pileus.domain.backups.Archives.UploadedArchive;
 import dev.pileus.domain.transfer.VolumeDifferences;
+import dev.pileus.runtime.FileModes;
+import dev.pileus.runtime.LinuxOnly;
 import dev.pileus.runtime.images.Compression;
 import dev.pileus.trust.files.DirectoryTree;
 import java.io.EOFException;
@@ -18,7 +20,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
 /// Keeps stored backups and uploaded archives in a directory that only the daemon can read.
@@ -116,12 +117,8 @@ public final class ArchiveFolder implements Archives {
     }
 
     private Path created() throws IOException {
-        return Files.isDirectory(folder)
-                ? folder
-                : Files.createDirectories(
-                        folder,
-                        PosixFilePermissions.asFileAttribute(
-                                PosixFilePermissions.fromString("rwx------")));
+        LinuxOnly.require("Storing a backup");
+        return Files.isDirectory(folder) ? folder : FileModes.createPrivateDirectories(folder);
     }
 
     private static ApiException unstored(IOException problem) {

@@ -10,6 +10,7 @@ import dev.pileus.domain.images.ImageFiles.ImageUpload;
 import dev.pileus.domain.images.ImageFiles.InspectedImage;
 import dev.pileus.domain.images.ImageManifest;
 import dev.pileus.runtime.FileModes;
+import dev.pileus.runtime.LinuxOnly;
 import dev.pileus.trust.files.DirectoryTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -49,6 +50,7 @@ public final class ImageFolder implements ImageFiles {
 
     @Override
     public ImageUpload expect() {
+        LinuxOnly.require("Storing an image");
         var owner =
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
         try {

@@ -1,5 +1,6 @@
 package dev.pileus.runtime.lxc;
 
+import dev.pileus.base.internal.ThisSystem;
 import dev.pileus.domain.instances.ContainerSpec;
 import dev.pileus.runtime.HostFiles;
 import dev.pileus.runtime.HostProgram;
@@ -28,6 +29,9 @@ final class HostRequirements {
 
     /// Returns the reason why no container can start on this host; empty if there is none.
     Optional<String> missing() {
+        if (!ThisSystem.isLinux()) {
+            return Optional.of("the daemon does not run on Linux");
+        }
         if (!host.ownStatus("Uid").startsWith("0")) {
             return Optional.of("the daemon does not run as root (start it with sudo)");
         }

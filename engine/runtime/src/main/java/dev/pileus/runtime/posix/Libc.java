@@ -5,6 +5,7 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static java.lang.foreign.ValueLayout.JAVA_SHORT;
 
+import dev.pileus.base.internal.ThisSystem;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
@@ -142,6 +143,10 @@ enum Libc {
 
     @SuppressWarnings("restricted") // to call into the C library is what this class is for
     private MethodHandle link() {
+        if (!ThisSystem.isLinux()) {
+            // The same flags and system call numbers mean other things on macOS.
+            throw new UnsupportedOperationException(function + " needs Linux");
+        }
         var linker = Linker.nativeLinker();
         var errno = Linker.Option.captureCallState("errno");
         return linker.downcallHandle(

@@ -181,7 +181,8 @@ final class Dispatcher {
         static ConnectionPeer of(org.eclipse.jetty.server.Request exchange) {
             var connection = exchange.getConnectionMetaData();
             var endPoint = connection.getConnection().getEndPoint();
-            if (connection.getConnector() instanceof UnixDomainServerConnector) {
+            if (connection.getConnector() instanceof UnixDomainServerConnector
+                    || connection.getConnector() instanceof PortFileConnector) {
                 // Caches the Unix socket peer on the connection, since looking up its user name
                 // reads the host's user database.
                 if (connection.getAttribute(LOCAL) instanceof ConnectionPeer.Local known) {

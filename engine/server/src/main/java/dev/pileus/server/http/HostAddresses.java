@@ -1,5 +1,6 @@
 package dev.pileus.server.http;
 
+import dev.pileus.base.internal.ThisSystem;
 import dev.pileus.domain.config.ListenAddress;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -26,8 +27,12 @@ public final class HostAddresses {
     }
 
     /// Returns the addresses of all interfaces that are up, except link-local ones, which other
-    /// networks cannot use.
+    /// networks cannot use. On Windows and macOS, where only a sandbox runs, returns the loopback
+    /// address.
     public static List<InetAddress> addresses() {
+        if (!ThisSystem.isLinux()) {
+            return List.of(InetAddress.getLoopbackAddress());
+        }
         try {
             return NetworkInterface.networkInterfaces()
                     .filter(HostAddresses::isUp)

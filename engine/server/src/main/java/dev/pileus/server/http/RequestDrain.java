@@ -59,7 +59,9 @@ final class RequestDrain extends GracefulHandler {
     }
 
     private static void stopListening(Connector connector) throws IOException {
-        if (connector instanceof NetworkConnector network) {
+        if (connector instanceof PortFileConnector local) {
+            local.stopListening();
+        } else if (connector instanceof NetworkConnector network) {
             network.close();
         } else if (connector instanceof UnixDomainServerConnector unix) {
             var socket = unix.getUnixDomainPath();

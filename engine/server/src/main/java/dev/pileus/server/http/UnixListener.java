@@ -1,5 +1,6 @@
 package dev.pileus.server.http;
 
+import dev.pileus.base.internal.PortFile;
 import dev.pileus.runtime.FileModes;
 import java.io.IOException;
 import java.nio.file.FileSystem;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.GroupPrincipal;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
+import java.security.SecureRandom;
 import org.eclipse.jetty.http.HttpCompliance;
 import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.unixdomain.server.UnixDomainServerConnector;
@@ -25,6 +27,13 @@ public final class UnixListener {
     ///   unknown
     public static void open(HttpServer server, Path socket, String group) throws IOException {
         Files.deleteIfExists(socket);
+        if (PortFile.replaces(socket)) {
+            if (!group.isEmpty()) {
+                throw new IOException("--group is not supported on Windows");
+            }
+            PortFileConnector.listen(server, http(), socket, new SecureRandom());
+            return;
+        }
         var connector = new UnixDomainServerConnector(server.jetty(), http());
         connector.setUnixDomainPath(socket);
         connector.setIdleTimeout(HttpServer.idle().toMillis());

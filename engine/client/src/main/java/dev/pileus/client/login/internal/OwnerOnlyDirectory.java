@@ -15,10 +15,10 @@ import java.util.List;
 
 /// Creates a directory that only this user may open: by mode 0700, or on Windows by an access list
 /// that new files inherit.
-final class OwnerOnlyDirectory {
+public final class OwnerOnlyDirectory {
     private OwnerOnlyDirectory() {}
 
-    static void createFor(Path file) throws IOException {
+    public static void createFor(Path file) throws IOException {
         AtomicFile.closeDirectory(file);
         var directory = DurableFiles.directory(file);
         var view = Files.getFileAttributeView(directory, AclFileAttributeView.class);

@@ -2,6 +2,7 @@ package dev.pileus.runtime.storage.dir;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.MemberState.PoolUsage;
+import dev.pileus.base.internal.ThisSystem;
 import dev.pileus.domain.options.Options;
 import dev.pileus.domain.options.ValueRule;
 import dev.pileus.domain.storage.PoolDriver;
@@ -49,7 +50,8 @@ public final class DirDriver implements PoolDriver {
 
     @Override
     public VolumeDriver volumes(String pool, Map<String, String> config) {
-        return new DirVolumes(folder(pool, config).path());
+        var path = folder(pool, config).path();
+        return ThisSystem.isLinux() ? new DirVolumes(path) : new NoVolumes(path);
     }
 
     @Override
