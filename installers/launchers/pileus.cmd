@@ -21,13 +21,19 @@ rem An older Java cannot load the class.
 if not "%ERRORLEVEL%"=="0" goto refuse
 
 :run
+set "PILEUS_DOOR=-Dpileus.door=%PILEUS_HOME%pileus.cmd"
+if "%~1"=="sandbox" goto sandbox
 if "%~1"=="" goto detach
-"%PILEUS_JAVA%.exe" "@%PILEUS_HOME%lib\%PILEUS_OPTIONS%.options" -cp "%PILEUS_HOME%lib\*" %PILEUS_MAIN% %*
+"%PILEUS_JAVA%.exe" "@%PILEUS_HOME%lib\%PILEUS_OPTIONS%.options" "%PILEUS_DOOR%" -cp "%PILEUS_HOME%lib\*" %PILEUS_MAIN% %*
+exit /b %ERRORLEVEL%
+
+:sandbox
+"%PILEUS_JAVA%.exe" "@%PILEUS_HOME%lib\engine\admin.options" "%PILEUS_DOOR%" -jar "%PILEUS_HOME%lib\engine\admin.jar" %*
 exit /b %ERRORLEVEL%
 
 :detach
 rem After a double click no terminal stays open: closing it would end the console without a question.
-start "" "%PILEUS_JAVA%w.exe" "@%PILEUS_HOME%lib\console.options" -cp "%PILEUS_HOME%lib\*" %PILEUS_MAIN%
+start "" "%PILEUS_JAVA%w.exe" "@%PILEUS_HOME%lib\console.options" "%PILEUS_DOOR%" -cp "%PILEUS_HOME%lib\*" %PILEUS_MAIN%
 exit /b 0
 
 :incomplete

@@ -1,5 +1,6 @@
 package dev.pileus.desktop;
 
+import dev.pileus.base.internal.EngineLauncher;
 import dev.pileus.client.ThisProgram;
 import dev.pileus.desktop.theme.Theme;
 import dev.pileus.model.connections.Target;
@@ -11,6 +12,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javafx.geometry.Dimension2D;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.DefaultParser;
@@ -64,8 +66,7 @@ final class CommandLineOptions {
             """;
 
     private static final String NO_ENGINE =
-            "this is the console alone. The sandbox and the engine need Linux and the package"
-                    + " pileus; use --connect TARGET to open a cluster";
+            "this is the console alone, without the sandbox and the engine; use --connect TARGET to open a cluster";
 
     private static final List<String> WITH_VALUE =
             List.of(
@@ -78,6 +79,8 @@ final class CommandLineOptions {
                     "size",
                     "shot",
                     "dump");
+    private static final List<String> OF_SANDBOX = List.of("members", "instances", "dir", "port");
+
     private static final Pattern SIZE = Pattern.compile("([1-9]\\d{2,4})x([1-9]\\d{2,4})");
 
     private final CommandLine line;
@@ -91,7 +94,13 @@ final class CommandLineOptions {
     /// Parses and checks all arguments, for a console that a development tool may operate through a
     /// [ConsoleDriver].
     static CommandLineOptions parse(Optional<ConsoleDriver> driver, String... arguments) {
-        require(!asksForEngine(List.of(arguments)), NO_ENGINE);
+        if (EngineLauncher.ofThisProcess().isEmpty()) {
+            require(!asksForEngine(List.of(arguments)), NO_ENGINE);
+        } else {
+            require(
+                    List.of(arguments).indexOf("engine") != 0,
+                    "on this system the engine runs only as a sandbox; see pileus sandbox --help");
+        }
         try {
             var parser = DefaultParser.builder().setAllowPartialMatching(false).get();
             var options = new CommandLineOptions(parser.parse(known(), arguments), driver);
@@ -105,9 +114,7 @@ final class CommandLineOptions {
         }
     }
 
-    /// Returns whether the arguments request the engine or the sandbox. A launcher that includes
-    /// the engine handles these arguments itself, so they reach the console only in the portable
-    /// archives and the native installers.
+    /// Returns whether the arguments request the engine or the sandbox.
     private static boolean asksForEngine(List<String> arguments) {
         return arguments.contains("--sandbox")
                 || (!arguments.isEmpty()
@@ -121,6 +128,8 @@ final class CommandLineOptions {
                         .addOption("V", "version", false, "")
                         .addOption(Option.builder().longOpt("socket-from-stdin").get());
         WITH_VALUE.forEach(name -> known.addOption(Option.builder().longOpt(name).hasArg().get()));
+        known.addOption(Option.builder().longOpt("sandbox").get());
+        OF_SANDBOX.forEach(name -> known.addOption(Option.builder().longOpt(name).hasArg().get()));
         return known;
     }
 
@@ -141,10 +150,12 @@ final class CommandLineOptions {
 
     private void checkCombination() {
         boolean connects = line.hasOption("connect");
+        boolean sandbox = socketFromStdin() || startsSandbox();
         require(
-                !captures() || connects || socketFromStdin(),
-                "--shot and --dump need --connect TARGET");
-        require(!(socketFromStdin() && connects), "--sandbox and --connect exclude each other");
+                startsSandbox() || sandboxOptions().isEmpty(),
+                "--members, --instances, --dir and --port belong to --sandbox");
+        require(!captures() || connects || sandbox, "--shot and --dump need --connect TARGET");
+        require(!(sandbox && connects), "--sandbox and --connect exclude each other");
         require(route().isEmpty() || connects, "--via needs --connect TARGET");
         require(token().isEmpty() || connects, "--token needs --connect TARGET");
         require(passphraseFile().isEmpty() || connects, "--passphrase-file needs --connect TARGET");
@@ -174,6 +185,19 @@ final class CommandLineOptions {
     /// Returns the route to take instead of the saved one.
     Optional<Route> route() {
         return value("via").map(Route::parse);
+    }
+
+    /// Whether the console is to start the sandbox. The launchers for Linux do that themselves.
+    boolean startsSandbox() {
+        return line.hasOption("sandbox");
+    }
+
+    /// Returns the options for `sandbox up`, which checks their values.
+    List<String> sandboxOptions() {
+        return Stream.of(line.getOptions())
+                .filter(option -> OF_SANDBOX.contains(option.getLongOpt()))
+                .map(option -> "--" + option.getLongOpt() + "=" + option.getValue())
+                .toList();
     }
 
     /// Whether standard input will name the unix socket to open.

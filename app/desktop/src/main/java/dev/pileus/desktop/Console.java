@@ -211,7 +211,6 @@ final class Console {
                         lifetime);
         new ClusterStatus(shell, clock).follow(cluster, lifetime);
         SandboxProgram.ofThisConsole()
-                .filter(_ -> shell.look().workstation().canRunEngine())
                 .map(program ->
                         new SandboxStart(shell, tasks, lifetime, program, connections::open))
                 .ifPresent(SandboxStart::offer);

@@ -1,5 +1,7 @@
 package dev.pileus.desktop;
 
+import dev.pileus.base.internal.EngineLauncher;
+import dev.pileus.base.internal.Subprocess;
 import dev.pileus.desktop.Startup.StartException;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.StandardError;
@@ -21,6 +23,7 @@ import dev.pileus.model.text.Tone;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -145,6 +148,9 @@ public final class ConsoleMain {
             CommandLineOptions options, ConnectServices services, Clock clock)
             throws StartException {
         var target = options.socketFromStdin() ? Optional.of(readSocket()) : options.target();
+        if (options.startsSandbox()) {
+            target = Optional.of(startSandbox(options.sandboxOptions()));
+        }
         if (target.isEmpty()) {
             return Optional.empty();
         }
@@ -159,6 +165,27 @@ public final class ConsoleMain {
             throw new StartException("the sandbox did not start.");
         }
         return Target.parse("unix:" + socket);
+    }
+
+    /// Runs `sandbox up`, whose progress and errors go to standard error.
+    private static Target startSandbox(List<String> options) throws StartException {
+        var words = new ArrayList<>(EngineLauncher.ofThisProcess().orElseThrow().admin());
+        words.addAll(List.of("sandbox", "up", "--print-socket"));
+        words.addAll(options);
+        try {
+            var ended =
+                    Subprocess.start(new ProcessBuilder(words))
+                            .onErrorLine(
+                                    step -> StandardError.print(step.replaceFirst("^pileus: ", "")))
+                            .leavingDaemons()
+                            .await();
+            if (!ended.succeeded()) {
+                throw new StartException("the sandbox did not start.");
+            }
+            return Target.parse("unix:" + ended.output().strip());
+        } catch (IOException | InterruptedException failed) {
+            throw new StartException("the sandbox did not start: " + failed);
+        }
     }
 
     private static <T> T result(FutureTask<T> done) {

@@ -86,6 +86,19 @@ class PortableLauncherTest {
     }
 
     @Test
+    void offersTheSandboxOnlyWithTheEngine() throws IOException {
+        installJava("25");
+        assertThat(launch("sandbox").output()).doesNotContain("pileus.door", "admin.jar");
+
+        Files.createDirectories(home.resolve("lib/engine"));
+
+        var door = "-Dpileus.door=" + home + "/pileus";
+        assertThat(launch().output().lines()).contains(door);
+        assertThat(launch("sandbox").output().lines())
+                .endsWith(door, "-jar", home + "/lib/engine/admin.jar", "sandbox", "two words");
+    }
+
+    @Test
     void aCheckWithoutJavaCouldNotCheck() {
         assertThat(launch("check").exitCode()).isEqualTo(3);
     }

@@ -27,10 +27,6 @@ public enum Workstation {
         return system.startsWith("Windows") ? WINDOWS : LINUX;
     }
 
-    public boolean canRunEngine() {
-        return this == LINUX;
-    }
-
     /// Returns whether the modifier of shortcuts is down: Cmd on a Mac, otherwise Ctrl.
     public boolean isShortcutDown(KeyEvent key) {
         return this == MAC ? key.isMetaDown() : key.isControlDown();

@@ -41,12 +41,7 @@ final class WelcomeController {
 
     @FXML
     void initialize() {
-        noEngine.setText(
-                messages.text(
-                        shell.look().workstation().canRunEngine()
-                                ? "shell.welcome.consoleOnly"
-                                : "shell.welcome.needsLinux",
-                        messages.text("connect.add")));
+        noEngine.setText(messages.text("shell.welcome.consoleOnly", messages.text("connect.add")));
         lifetime.follow(shell.actions().all(), this::showWays);
         lifetime.follow(shell.clusters().offered(), this::showWays);
         lifetime.follow(shell.clusters().offered(), this::showKnown);

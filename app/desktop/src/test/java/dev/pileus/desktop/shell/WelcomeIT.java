@@ -93,7 +93,7 @@ class WelcomeIT {
     }
 
     @Test
-    void leadsToConnectWhereTheEngineCannotRun() {
+    void offersTheSandboxOnWindows() {
         System.setProperty("pileus.door", "pileus");
         try (var windows =
                 SampleConsole.on(
@@ -102,12 +102,8 @@ class WelcomeIT {
                         "--lang=en",
                         "--size=1280x640")) {
             windows.photograph("welcome-windows");
-            assertThat(windows.says("the engine needs Linux. Choose “Add connection…”")).isTrue();
-            assertThat(windows.shows("#way-sandbox-up")).isFalse();
-
-            Desktop.act(windows.find(".welcome-ways .accent", Button.class)::fire);
-
-            assertThat(windows.shows("#wizard")).isTrue();
+            assertThat(windows.shows("#way-sandbox-up")).isTrue();
+            assertThat(windows.shows("#welcome-no-engine")).isFalse();
         } finally {
             System.clearProperty("pileus.door");
         }

@@ -268,7 +268,7 @@ final class JoinWorkflow extends WizardWorkflow<JoinPage> {
     private void join(JoinPage.Join page, SandboxProgram.Newcomer server) {
         var wanted =
                 new JoinRequest(
-                        server.socket().toString(),
+                        "unix:" + server.socket(),
                         server.address(),
                         page.invitation().token(),
                         inputs.memberConfig(),
