@@ -134,7 +134,7 @@ final class ReplaceDrill {
         all.keySet()
                 .removeIf(key ->
                         key.matches(
-                                ".* (volatile\\.(?!uuid$|idmap.base$|eth0.hwaddr$).*|last_used_at|used_by.*|locations.*)|instances/\\S+ \\S+ size|.*/volumes/.* created_at|.*/volumes/.*/snapshots.* config .*"));
+                                ".* (volatile\\.(?!uuid$|idmap.base$|eth0.hwaddr$).*|last_used_at|used_by.*|locations.*)|instances/\\S+ \\S+ size|.*/snapshots.* volatile.idmap.base|.*/volumes/.* created_at|.*/volumes/.*/snapshots.* config .*"));
         all.values().removeIf(value -> value.matches("|null|0001-01-01.*"));
         return all;
     }
