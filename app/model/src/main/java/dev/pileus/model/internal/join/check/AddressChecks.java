@@ -47,9 +47,13 @@ public record AddressChecks(ClusterImage cluster, ServerSurvey server, HostAddre
         if (!configured.isEmpty() && !ServerSurvey.covers(configured, address)) {
             return topic.obstacle("addressNotCovered", text, configured);
         }
-        if (server.lacks(address)
+        if ((server.lacks(address) && !server.host().interfaces().isEmpty())
                 || address.ip().filter(InetAddress::isAnyLocalAddress).isPresent()) {
             return topic.obstacle("addressForeign", text);
+        }
+        if (server.lacks(address)
+                && !server.image().server().environment().addresses().contains(text)) {
+            return topic.unchecked("addressUnknown", text);
         }
         return server.host().listeners().stream()
                         .anyMatch(listener -> ServerSurvey.covers(listener, address))

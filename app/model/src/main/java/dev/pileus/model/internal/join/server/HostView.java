@@ -133,7 +133,7 @@ public record HostView(String output) {
     }
 
     /// Returns the addresses of each network interface, by its name.
-    Map<String, List<Subnet>> interfaces() {
+    public Map<String, List<Subnet>> interfaces() {
         var found = new TreeMap<String, List<Subnet>>();
         for (var line : all("interface").toList()) {
             var words = List.of(line.split(" ", 2));

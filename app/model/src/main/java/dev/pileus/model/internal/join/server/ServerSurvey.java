@@ -114,7 +114,8 @@ public record ServerSurvey(
         return image.server().config().getOrDefault(key, "");
     }
 
-    /// Returns whether an address is known not to be one of the host's.
+    /// Returns whether an address is not among those that were read. Only a shell reads them all:
+    /// Incus 7 lists no veth interfaces, and IncusOS only those for instances.
     public boolean lacks(HostAddress address) {
         return subnets().findAny().isPresent()
                 && address.ip()

@@ -78,6 +78,16 @@ class JoinChecksTest {
     }
 
     @Test
+    void onlyAShellProvesThatAnAddressIsForeign() {
+        var address = HostAddress.parse("10.0.0.77");
+        var withShell = JoinScene.server(true, Map.of(), "interface eno1 10.0.0.4/24");
+        var without = JoinScene.server(true, Map.of());
+        assertThat(new AddressChecks(CLUSTER, withShell, address).own("").isObstacle()).isTrue();
+        assertThat(JoinScene.text(new AddressChecks(CLUSTER, without, address).own("")))
+                .startsWith("UNCHECKED Not checked: whether 10.0.0.77:8443 is an address");
+    }
+
+    @Test
     void aRefusalBlocksOnlyOnceTheServerListens() {
         var address = HostAddress.parse("10.0.0.4");
         var refused = new HostView("pileus:peer 10.0.0.4/8443 REFUSED");
