@@ -70,6 +70,7 @@ public final class SubstitutingWriter extends Writer {
             case '–', '—', '−', '·', '•' -> "-";
             case '…' -> "...";
             case '→' -> "->";
+            case '▸' -> ">";
             case '×' -> "x";
             case '◆' -> "*";
             case '◇' -> "o";
