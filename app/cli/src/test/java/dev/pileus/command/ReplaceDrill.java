@@ -88,13 +88,15 @@ final class ReplaceDrill {
         for (var workload : workloads) {
             workload.shell("rm -r srv/tree mnt/volume/tree");
             site.client("stop -f " + workload.name());
-            site.client(restore + "instances/" + workload.name());
+            // The engine restores no attached volume. The instance's snapshot has the device.
+            site.client("config device remove " + workload.name() + " data");
             site.client(
                     "storage volume %s %s %s snap0 --target m3"
                             .formatted(
                                     cluster instanceof LxdCluster ? "restore" : "snapshot restore",
                                     workload.name().equals("ondir") ? "files" : "fast",
                                     workload.volume()));
+            site.client(restore + "instances/" + workload.name());
         }
         assertThat(workloads.stream().map(workload -> workload.start().tree()))
                 .containsExactlyElementsOf(trees);

@@ -37,6 +37,9 @@ class WithoutMouseIT {
             typePlus(window);
             window.awaitSaid("What the cluster will call it.");
             robot.write("m8");
+            reach(window, "#join-by-token");
+            press(KeyCode.SPACE);
+            window.awaitSaid("What the cluster will call it.");
             press(KeyCode.ENTER);
             window.awaitSaid("These settings differ from member to member.");
             press(KeyCode.ENTER);

@@ -101,7 +101,7 @@ class CommandReferenceTest {
         "pileus sa, sandbox",
         "pileus ch, check",
         "pileus check --format j, json junit",
-        "pileus plan re, remove restore",
+        "pileus plan re, remove replace restore",
         "pileus plan evacuate m1 --mode st, stop stateful-stop",
         "pileus apply plan.yaml --a, --acknowledge --again",
         "pileus completion z, zsh",
