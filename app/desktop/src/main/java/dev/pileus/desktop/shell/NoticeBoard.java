@@ -54,7 +54,7 @@ final class NoticeBoard {
         this.held = held;
     }
 
-    /// Hides the success notice when it times out.
+    /// Hides the success notice and the hint when they time out.
     private void expire() {
         if (held.getAsBoolean()) {
             timer.playFromStart();
@@ -62,6 +62,7 @@ final class NoticeBoard {
         }
         timer.stop();
         success = Optional.empty();
+        hint.ifPresent(this::dismiss);
         var successes = all.stream().filter(this::timesOut).toList();
         successes.stream().limit(Math.max(0, successes.size() - REMEMBERED)).forEach(all::remove);
         update();
@@ -107,8 +108,10 @@ final class NoticeBoard {
     private void changed(ListChangeListener.Change<? extends WindowNotice> change) {
         while (change.next()) {
             for (var added : change.getAddedSubList()) {
-                if (timesOut(added)) {
+                if (added.tone() == Tone.OK) {
                     success = Optional.of(added);
+                }
+                if (timesOut(added)) {
                     timer.playFromStart();
                 }
             }
@@ -120,7 +123,8 @@ final class NoticeBoard {
         ofCluster.retainAll(all);
         var wanted =
                 all.reversed().stream()
-                        .filter(notice -> !timesOut(notice) || success.equals(Optional.of(notice)))
+                        .filter(notice ->
+                                notice.tone() != Tone.OK || success.equals(Optional.of(notice)))
                         .distinct()
                         .toList();
         if (!shown.equals(wanted)) {

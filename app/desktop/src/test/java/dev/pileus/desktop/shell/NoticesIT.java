@@ -177,6 +177,19 @@ class NoticesIT {
     }
 
     @Test
+    void theReasonForARefusedClickHidesNoUndo() {
+        Desktop.act(() -> console.shell().showSuccessesFor(Duration.ofHours(1)));
+        var undo = new WindowNotice.Choice(Phrase.verbatim("Take back"), Role.UNDO, () -> {});
+        var success =
+                new WindowNotice(Tone.OK, Phrase.verbatim("node3 was changed"), List.of(undo));
+        tell(success);
+
+        Desktop.act(() -> console.shell().hint(Phrase.verbatim("node5 is away")));
+
+        assertThat(console.shell().noticeBoard().shown()).hasSize(2).contains(success);
+    }
+
+    @Test
     void aSuccessLeavesButCanStillBeUndoneAndADangerStays() {
         List<String> undone = new CopyOnWriteArrayList<>();
         Desktop.act(() -> console.shell().showSuccessesFor(Duration.ofHours(1)));
