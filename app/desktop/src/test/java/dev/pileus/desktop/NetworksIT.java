@@ -205,10 +205,7 @@ class NetworksIT {
             window.click("#wizard-extra");
             window.click("#plan-run");
             window.awaitNotice("again is deleted");
-            window.awaitImage(
-                    "its deletion",
-                    TIMEOUT,
-                    image -> image.definitions().network("default", "again").isEmpty());
+
             window.robot().clickOn("Create again…");
             window.awaitSaid("“gvrp” must be true or false");
             window.type("#definition-settings", "");

@@ -246,7 +246,6 @@ public final class DefinitionActions {
             workflow.offerRestart(this::restart);
         } else if (draft != null && draft.in(image).equals(DefinitionRequest.Presence.NONE)) {
             workflow.restore(draft);
-            drafts.remove(kind);
         }
         return workflow;
     }
@@ -259,7 +258,20 @@ public final class DefinitionActions {
                         Proposal.of(Requests.deletion(draft.entity()))
                                 .undoneBy(
                                         Phrase.of("definitions.restart.create"),
-                                        () -> define(draft.kind(), Optional.empty())));
+                                        () -> createAgain(draft)));
+    }
+
+    /// Opens the wizard once the image shows the deletion. Until then the name would be taken.
+    private void createAgain(DefinitionRequest draft) {
+        var waiting = context.lifetime().child();
+        waiting.follow(
+                context.cluster().image(),
+                image -> {
+                    if (!drafts.containsValue(draft) || !draft.in(image).isUnfinished()) {
+                        waiting.close();
+                        define(draft.kind(), Optional.empty());
+                    }
+                });
     }
 
     private void showLastFailure(DefinitionRequest begun) {
