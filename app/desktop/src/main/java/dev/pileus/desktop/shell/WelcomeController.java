@@ -23,12 +23,14 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 /// add one.
 final class WelcomeController {
     private static final String SANDBOX = "sandbox.up";
+    private static final String ACCENT = "accent";
 
     private final Shell shell;
     private final Messages messages;
     private final Lifetime lifetime;
 
     @FXML private TextField target;
+    @FXML private Button connect;
     @FXML private Label noEngine;
     @FXML private FlowPane ways;
     @FXML private VBox known;
@@ -42,6 +44,7 @@ final class WelcomeController {
     @FXML
     void initialize() {
         noEngine.setText(messages.text("shell.welcome.consoleOnly", messages.text("connect.add")));
+        target.textProperty().subscribe(this::highlight);
         lifetime.follow(shell.actions().all(), this::showWays);
         lifetime.follow(shell.clusters().offered(), this::showWays);
         lifetime.follow(shell.clusters().offered(), this::showKnown);
@@ -70,12 +73,18 @@ final class WelcomeController {
         Widgets.show(noEngine, offered.stream().noneMatch(action -> action.id().equals(SANDBOX)));
         boolean focused = ways.getChildren().stream().anyMatch(Node::isFocused);
         ways.getChildren().setAll(offered.stream().map(this::way).toList());
-        if (!ways.getChildren().isEmpty()) {
-            ways.getChildren().getFirst().getStyleClass().add("accent");
-        }
+        highlight();
         if (focused) {
             ways.getChildren().stream().findFirst().ifPresent(Node::requestFocus);
         }
+    }
+
+    /// Highlights the button that takes the field's text, or the first way if there is none.
+    private void highlight() {
+        var firstWay = ways.getChildren().stream().findFirst().orElse(connect);
+        connect.getStyleClass().remove(ACCENT);
+        firstWay.getStyleClass().remove(ACCENT);
+        (target.getText().isBlank() ? firstWay : connect).getStyleClass().add(ACCENT);
     }
 
     private Node way(Action action) {

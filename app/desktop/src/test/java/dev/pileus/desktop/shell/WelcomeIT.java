@@ -76,6 +76,14 @@ class WelcomeIT {
     }
 
     @Test
+    void highlightsConnectOnceTheFieldHasText() {
+        console.type("#welcome-target", "192.0.2.1");
+
+        assertThat(console.node("#welcome-connect").getStyleClass()).contains("accent");
+        assertThat(console.node("#ways").lookupAll(".accent")).isEmpty();
+    }
+
+    @Test
     void explainsAMissingSandboxOnlyWhileNoneIsOffered() {
         assertThat(console.says("This package has no engine")).isTrue();
 
