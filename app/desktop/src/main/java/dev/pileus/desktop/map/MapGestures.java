@@ -148,6 +148,9 @@ final class MapGestures {
             return;
         }
         if (drag.shouldBegin(point)) {
+            if (!drag.isOfMember() && selection.instances().size() > 1) {
+                select(drag, false); // a drag moves one instance
+            }
             feedback = new DragFeedback(places, actions, drag, lanes.get());
         }
         if (feedback != null) {
