@@ -60,7 +60,7 @@ final class CommandLineOptions {
               logout              End that login.
               completion          Print the completion script for bash or zsh.
               sandbox             Start, extend, show or stop the sandbox.
-              engine              Run and administer members of the Pileus engine.
+              engine              Run and administer members of the Pileus engine (Linux only).
 
             The sandbox and the engine need a package that includes the engine.\
             """;
