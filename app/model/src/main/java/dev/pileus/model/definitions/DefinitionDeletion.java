@@ -11,6 +11,7 @@ import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -72,6 +73,11 @@ public record DefinitionDeletion(Map<Entity, Integer> users, StockCommands comma
     @Override
     public List<Object> arguments() {
         return plan().arguments();
+    }
+
+    @Override
+    public Phrase subtitle() {
+        return plan().subtitle();
     }
 
     @Override

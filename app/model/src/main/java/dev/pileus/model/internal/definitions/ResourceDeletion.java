@@ -97,6 +97,9 @@ public record ResourceDeletion(
 
     @Override
     public Phrase subtitle() {
+        if (subjects().anyMatch(Entity.StoragePool.class::isInstance)) {
+            return Phrase.of("definitions.delete.source");
+        }
         return restorable.isEmpty() ? text("subtitle") : Phrase.of("definitions.delete.restorable");
     }
 
