@@ -138,7 +138,9 @@ final class RemoteReader {
         public Rows select(String sql, @Nullable Object... arguments) {
             var out = new ByteWriter().number(atLeast).text(sql);
             Values.encode(out, Statement.of(sql, arguments).arguments());
-            var reply = ask(RequestKind.QUERY, out.toBytes(), ATTEMPT, deadline, member);
+            // The deadline limits the search for a member, not a query that keeps getting answers.
+            var limit = member.isPresent() ? deadline.orLater(Deadline.in(ATTEMPT)) : deadline;
+            var reply = ask(RequestKind.QUERY, out.toBytes(), ATTEMPT, limit, member);
             if (member.orElse(reply.member()) != reply.member()) {
                 throw new ReplicaChangedException();
             }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.pileus.base.internal.Deadline;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Database.TableListener;
 import dev.pileus.database.DatabaseException;
@@ -58,6 +59,22 @@ class SpareIT {
             assertThatThrownBy(() -> spare.read(reader -> reader.select("SELEC")))
                     .isInstanceOf(DatabaseException.class)
                     .hasMessageContaining("syntax error");
+        }
+    }
+
+    @Test
+    void aQueryOfSeveralSelectsMayOutlastTheSearchForAMember() throws Exception {
+        try (var group = TestGroup.voters(folder, 1)) {
+            long answer =
+                    group.join(2)
+                            .read(reader -> {
+                                reader.select("SELECT 1");
+                                var search = TestGroup.TIMING.timeout();
+                                await().atMost(search.multipliedBy(3))
+                                        .until(Deadline.in(search)::passed);
+                                return reader.select("SELECT 2 AS answer").only().number("answer");
+                            });
+            assertThat(answer).isEqualTo(2);
         }
     }
 
