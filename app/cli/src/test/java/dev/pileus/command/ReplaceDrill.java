@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.DataWorkload;
+import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.RealCluster;
 import java.util.ArrayList;
@@ -98,8 +99,13 @@ final class ReplaceDrill {
                                     workload.volume()));
             site.client(restore + "instances/" + workload.name());
         }
+        var onDir = new ArrayList<>(trees.getFirst());
+        if (cluster instanceof IncusCluster) {
+            // Incus 7.0 leaves this attribute out of every snapshot on dir.
+            onDir.removeIf(line -> line.contains("security.NTACL"));
+        }
         assertThat(workloads.stream().map(workload -> workload.start().tree()))
-                .containsExactlyElementsOf(trees);
+                .containsExactlyElementsOf(List.of(onDir, trees.getLast()));
     }
 
     private Map<String, String> settings() {
