@@ -198,8 +198,10 @@ public final class MapController {
 
     /// Draws proposed moves on the cards.
     void showMoves(DrawnMoves proposed) {
-        moves = proposed;
-        show(shown);
+        if (!proposed.equals(moves)) {
+            moves = proposed;
+            show(shown);
+        }
     }
 
     /// Returns the instances that have a row, whose addresses are wanted.
