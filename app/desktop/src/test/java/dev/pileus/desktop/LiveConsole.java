@@ -123,7 +123,7 @@ final class LiveConsole extends TestWindow {
         awaitImage(
                 "the first image",
                 Duration.ofSeconds(30),
-                image -> !image.members().isEmpty() && ready.test(image));
+                image -> image.isRead() && !image.members().isEmpty() && ready.test(image));
     }
 
     /// Connects over the network by a trust token, and saves the connection.
@@ -135,10 +135,7 @@ final class LiveConsole extends TestWindow {
         }
         services.book().save(cluster.connection());
         show(cluster);
-        awaitImage(
-                "the first image",
-                Duration.ofSeconds(30),
-                image -> !image.equals(ClusterImage.nothing()));
+        awaitImage("the first image", Duration.ofSeconds(30), ClusterImage::isRead);
     }
 
     /// Names the new server in the wizard that adds a member, and stops at its settings.
