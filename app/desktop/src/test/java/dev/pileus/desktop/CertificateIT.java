@@ -184,6 +184,15 @@ class CertificateIT {
                 window.photograph("certificate-silence-" + cluster.getClass().getSimpleName());
             }
             cluster.awaitOnline();
+            // Incus finishes the first attempt once the member is back.
+            window.awaitImage(
+                    "the present certificate",
+                    Duration.ofMinutes(2),
+                    image ->
+                            image.server()
+                                    .environment()
+                                    .certificateFingerprint()
+                                    .equals(cluster.fingerprint()));
             window.click("#wizard-next");
             window.awaitSaid("All members present the new certificate.");
             assertThat(window.services().book().named("prod").orElseThrow().pin())

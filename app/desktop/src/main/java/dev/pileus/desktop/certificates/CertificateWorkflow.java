@@ -203,12 +203,11 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
     }
 
     private PlannedChange preview(Page.Check page) {
-        return plan(page, _ -> {}, _ -> {});
+        return plan(page, _ -> {});
     }
 
     /// Plans to install the pair that the page shows, without reading its files again.
-    private PlannedChange plan(
-            Page.Check page, Consumer<Map<String, Presented>> presented, Consumer<String> unsaved) {
+    private PlannedChange plan(Page.Check page, Consumer<Map<String, Presented>> presented) {
         var request =
                 new ClusterCertificateRequest(page.next().fingerprint().hex(), Optional.empty());
         var facts =
@@ -217,7 +216,7 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
                         page.next(),
                         new CertificateChange.Client(
                                 services.time(), connection::expect, presented),
-                        (before, chain) -> unsaved.accept(remember(before, chain)));
+                        (_, _) -> {});
         return Planner.plan(request, facts);
     }
 
@@ -268,8 +267,7 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
         var before = Fingerprint.of(page.now());
         var next = page.next();
         var presented = new LinkedHashMap<String, Presented>();
-        var unsaved = new StringBuilder();
-        var plan = plan(page, presented::putAll, unsaved::append);
+        var plan = plan(page, presented::putAll);
         var consent = asksAboutProduction ? Consent.to(plan).onProduction() : Consent.to(plan);
         newAttempt();
         await(
@@ -284,11 +282,13 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
                             throw failure;
                         }
                     }
-                    var outdated =
-                            before.equals(next.fingerprint())
-                                    ? List.<Remote>of()
-                                    : remotesThatExpect(before);
-                    return new Page.Done(next, presented, outdated, unsaved.toString());
+                    if (before.equals(next.fingerprint())) {
+                        return new Page.Done(next, presented, List.of(), "");
+                    }
+                    // The plan cannot pin it: after an unanswered attempt, the image may no longer
+                    // name the certificate that the saved connections expect.
+                    var unsaved = remember(before, next.chain());
+                    return new Page.Done(next, presented, remotesThatExpect(before), unsaved);
                 },
                 this::show);
     }
