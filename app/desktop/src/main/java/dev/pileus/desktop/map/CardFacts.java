@@ -239,7 +239,8 @@ final class CardFacts {
                 .orElse("");
     }
 
-    /// Returns a virtual machine's size, or what a container uses, or else its limit.
+    /// Returns a virtual machine's size, or what a container uses, or else its limit. Empty if none
+    /// is known: beside a name, "unknown" would be read as the state.
     private String memory(Instance instance) {
         var limit = InstanceMemory.limit(instance);
         if (instance.isVirtualMachine() && limit.isPresent()) {
@@ -253,7 +254,7 @@ final class CardFacts {
         }
         return limit.isPresent()
                 ? messages.text("map.row.limit", messages.quantities().bytes(limit.getAsLong()))
-                : messages.text("map.unknown");
+                : "";
     }
 
     private Gauge.Reading processor(CardContent card) {

@@ -135,7 +135,7 @@ class MapRowsIT {
                                 .toList()));
 
         assertThat(window.texts(".instance-row .row-memory"))
-                .containsExactlyInAnyOrder("≤ 2 GiB", "48 MiB", "unknown");
+                .containsExactlyInAnyOrder("≤ 2 GiB", "48 MiB", "");
     }
 
     @Test
