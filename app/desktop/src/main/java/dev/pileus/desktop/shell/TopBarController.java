@@ -43,7 +43,7 @@ final class TopBarController {
     private static final double ROOM_FOR_PILLS = 420;
 
     private static final double BRAND_WIDTH = 132;
-    private static final double PICKER_WIDTH = 272;
+    private static final double PICKER_WIDTH = 320;
     private static final double NARROW_PICKER_WIDTH = 170;
     private static final double LEAST_PICKER_WIDTH = 120;
 
