@@ -95,7 +95,7 @@ final class OutageWatch implements AutoCloseable {
 
     /// Includes the amber label that replaces the green one while this machine is overloaded.
     private static boolean findsNothing(Pill health) {
-        return health.tone() == Tone.OK || health.brief().equals(Phrase.of("health.heading.cpu"));
+        return health.tone() == Tone.OK || health.brief().equals(Phrase.of("health.pill.load"));
     }
 
     /// Waits until the bound has passed, and fails if anything was green or safe since then. Call

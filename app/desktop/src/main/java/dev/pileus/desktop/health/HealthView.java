@@ -220,7 +220,7 @@ final class HealthView {
         var hint = Phrase.of("health.pill.hint", HealthController.headline(report), report.tally());
         var overload = overload(report);
         if (overload.isPresent()) {
-            return new Pill(tone(report), overload.get(), Phrase.of("health.heading.cpu"), hint);
+            return new Pill(tone(report), overload.get(), Phrase.of("health.pill.load"), hint);
         }
         return switch (report.verdict()) {
             case ERRORS, WARNINGS ->
