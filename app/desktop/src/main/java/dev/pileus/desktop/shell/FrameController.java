@@ -108,7 +108,6 @@ final class FrameController {
         root.setTop(topBar);
         body.getChildren().addFirst(navigation);
         var page = new StackPane();
-        fill(page, shell.welcome());
         var welcome =
                 new StackPane(
                         page,
@@ -120,6 +119,10 @@ final class FrameController {
         lifetime.follow(
                 shell.clusters().open(),
                 open -> {
+                    // Builds the page at its first use, which shortens a start with a cluster.
+                    if (open.isEmpty() && page.getChildren().isEmpty()) {
+                        fill(page, shell.welcome());
+                    }
                     var wanted = open.isPresent() ? body : welcome;
                     // Replaces the centre only if it changes, or each update of the cluster's state
                     // would take the focus.
