@@ -50,7 +50,7 @@ final class SearchField {
         layer.setPickOnBounds(false);
         layer.getChildren().add(hits);
         field.textProperty().addListener((_, _, _) -> find());
-        shown.follow(search.news(), _ -> find());
+        shown.follow(search.news(), _ -> findAgain());
         field.focusedProperty().addListener((_, _, focused) -> focus(focused));
         field.setOnMouseClicked(_ -> find());
         field.addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
@@ -61,6 +61,21 @@ final class SearchField {
             find();
         } else {
             hits.setVisible(false);
+        }
+    }
+
+    /// Keeps the hit that the user has moved to, so that Enter does not run another.
+    private void findAgain() {
+        var selection = hits.getSelectionModel();
+        var chosen = selection.getSelectedIndex() > 0 ? selection.getSelectedItem() : null;
+        find();
+        if (chosen != null) {
+            hits.getItems().stream()
+                    .filter(hit ->
+                            hit.title().equals(chosen.title())
+                                    && hit.detail().equals(chosen.detail()))
+                    .findFirst()
+                    .ifPresent(selection::select);
         }
     }
 

@@ -11,6 +11,7 @@ import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.cluster.EntitySource;
 import dev.pileus.desktop.search.Search.SearchHit;
 import dev.pileus.desktop.theme.Theme;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -86,6 +87,29 @@ class SearchIT {
 
         assertThat(hits).hasSize(12);
         assertThat(asked).hasValue(12);
+    }
+
+    @Test
+    void findsWhatArrivesWhileItIsOpen() {
+        var image = FxThread.ask(() -> console.cluster().image().get());
+        console.show(ClusterImage.nothing());
+        search("gpu-train-03");
+        assertThat(titles()).isEmpty();
+
+        console.show(image);
+
+        assertThat(titles()).contains("gpu-train-03");
+    }
+
+    @Test
+    void keepsTheChosenHitWhenNewsArrive() {
+        search("evac");
+        console.robot().push(KeyCode.DOWN);
+
+        Desktop.act(console.shell().search()::tellNews);
+        console.robot().push(KeyCode.ENTER);
+
+        assertThat(actions.done()).containsExactly("evacuate node2");
     }
 
     @Test
