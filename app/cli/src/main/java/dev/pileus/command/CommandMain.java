@@ -34,12 +34,7 @@ public final class CommandMain {
 
     /// Runs a command and returns its exit status.
     public static int run(CommandEnvironment environment, String... arguments) {
-        var first = arguments.length == 0 ? "" : arguments[0];
-        // Registers only the requested subcommand, since picocli inspects every one that it is
-        // given.
-        var line =
-                commandLine(
-                        Subcommands.names().contains(first) ? List.of(first) : Subcommands.names());
+        var line = commandLine(List.of(arguments));
         line.registerConverter(Path.class, text -> path(text, environment))
                 .setOut(environment.out())
                 .setErr(environment.err())
@@ -51,12 +46,12 @@ public final class CommandMain {
         return status;
     }
 
-    private static CommandLine commandLine(List<String> names) {
+    private static CommandLine commandLine(List<String> arguments) {
         var root = CommandSpec.create().name("pileus").mixinStandardHelpOptions(true);
         root.version("Pileus " + ThisProgram.VERSION);
         root.usageMessage().description("Checks and changes LXD and Incus clusters.");
         var line = new CommandLine(root);
-        names.forEach(name -> line.addSubcommand(name, Subcommands.create(name)));
+        Subcommands.addNeeded(line, arguments);
         // Disables picocli's argument files: `@NAME` denotes a cluster group.
         return line.setExpandAtFiles(false).setCaseInsensitiveEnumValuesAllowed(true);
     }
