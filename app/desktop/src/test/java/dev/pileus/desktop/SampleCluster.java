@@ -70,6 +70,24 @@ public final class SampleCluster {
         return of(image.link(), image.members(), image.warnings(), certificates, image.unread());
     }
 
+    /// The same without operations.
+    public static ClusterImage idle() {
+        var image = image();
+        return new ClusterImage(
+                image.takenAt(),
+                image.link(),
+                image.server(),
+                image.cluster(),
+                image.members(),
+                image.groups(),
+                image.instances(),
+                List.of(),
+                image.warnings(),
+                image.certificates(),
+                image.unread(),
+                image.definitions());
+    }
+
     /// The same after a member has left it.
     public static ClusterImage without(String name) {
         var image = image();

@@ -11,6 +11,7 @@ import dev.pileus.desktop.content.Fact;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.internal.join.check.ClusterChecks;
+import dev.pileus.model.internal.state.MemberOperations;
 import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.internal.status.MemberStanding;
 import dev.pileus.model.internal.status.WhatIf;
@@ -74,6 +75,8 @@ final class MemberController {
     private VerdictPane services;
     private LoadChart curve;
     private ActionButtons offers;
+    private boolean busy;
+    private boolean saysYes;
 
     MemberController(
             String member, Messages messages, Actions actions, Tasks tasks, Lifetime lifetime) {
@@ -125,7 +128,17 @@ final class MemberController {
                 ClusterChecks.offersReplacement(image, member.name())
                         && action.id().equals("member.edit"));
         offers.offer(new Entity.Member(member.name()));
+        busy = !MemberOperations.unfinished(image, member.name()).isEmpty();
+        withdrawOutdatedYes();
         verdicts.take(image);
+    }
+
+    /// Hides a yes from before the member's work began, since the next verdict takes time.
+    private void withdrawOutdatedYes() {
+        if (busy && saysYes) {
+            reboot.setVisible(false);
+            services.clear();
+        }
     }
 
     /// Shows the impact of the member's failure, one effect per line, and the effect of losing its
@@ -235,9 +248,12 @@ final class MemberController {
         var grounds = messages.text(headline.detail());
         rebootGrounds.setText(grounds);
         Widgets.show(rebootGrounds, !grounds.isBlank());
+        saysYes = verdict.isYes();
+        withdrawOutdatedYes();
     }
 
     private void cannotTell(Throwable failure) {
+        saysYes = false;
         reboot.setVisible(true);
         ToneStyle.paint(reboot, Tone.NEUTRAL);
         rebootAnswer.setText(messages.text("inspector.reboot.unknown"));

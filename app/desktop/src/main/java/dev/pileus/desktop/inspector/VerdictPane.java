@@ -6,6 +6,7 @@ import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.internal.briefing.VerdictBriefings;
 import dev.pileus.model.internal.effect.Briefing;
 import dev.pileus.model.internal.effect.Effect;
+import dev.pileus.model.internal.status.VerdictRow;
 import dev.pileus.model.plan.internal.Forecaster;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
@@ -83,12 +84,13 @@ final class VerdictPane {
     }
 
     /// The answer to "Safe to reboot?", ready to be drawn.
-    record Verdict(Briefing briefing, boolean asksHosts) {
+    record Verdict(Briefing briefing, boolean isYes, boolean asksHosts) {
         /// Computes the answer; too slow for the FX thread.
         static Verdict of(ClusterImage image, String member, Messages messages) {
             var assessment = Forecaster.INSTANCE.reboot(image, member);
             return new Verdict(
                     VerdictBriefings.of(assessment, image, messages),
+                    VerdictRow.isYes(assessment.verdict()),
                     !assessment.verdict().services().isEmpty());
         }
     }

@@ -12,6 +12,8 @@ import dev.pileus.model.store.Entity;
 import dev.pileus.testkit.Slow;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.AfterEach;
@@ -45,6 +47,24 @@ class InspectorIT {
         assertThat(console.says("database-leader, database, event-hub")).isTrue();
         await().untilAsserted(() -> assertThat(console.says("Yes, after evacuation.")).isTrue());
         assertThat(console.says("Leadership moves first.")).isTrue();
+    }
+
+    @Test
+    void withdrawsAYesAsSoonAsWorkBeginsOnTheMember() {
+        console.show(SampleCluster.idle());
+        select(new Entity.Member("node2"));
+        await().until(() -> console.says("Yes, after evacuation."));
+        var answer = console.find("#reboot", Node.class);
+        var stillShown = new CompletableFuture<Boolean>();
+        Desktop.act(() ->
+                console.cluster()
+                        .image()
+                        .subscribe((_, _) -> stillShown.complete(answer.isVisible())));
+
+        console.show(SampleCluster.image());
+
+        assertThat(stillShown).isCompletedWithValue(false);
+        await().until(() -> console.says("Not yet"));
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.pileus.model.internal.forecast.start.Hazard;
 import dev.pileus.model.internal.forecast.start.MaintenanceForecast;
 import dev.pileus.model.internal.forecast.start.ReplicaStops;
 import dev.pileus.model.internal.forecast.start.StartRisk;
+import dev.pileus.model.internal.state.MemberOperations;
 import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.plan.Quorum.QuorumForecast;
 import dev.pileus.model.plan.Quorum.QuorumForecast.Leadership;
@@ -137,7 +138,7 @@ final class RebootReader {
             return Aspect.of(Answer.WAIT, new Ground.Underway());
         }
         var grounds = new ArrayList<Ground>();
-        Underway.operations(image, name)
+        MemberOperations.unfinished(image, name)
                 .forEach(one -> grounds.add(new Ground.RunningOperation(one.description())));
         return new Aspect(grounds.isEmpty() ? evacuation(grounds) : Answer.WAIT, grounds);
     }

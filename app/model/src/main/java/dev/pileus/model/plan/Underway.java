@@ -1,7 +1,7 @@
 package dev.pileus.model.plan;
 
 import dev.pileus.api.MemberStatus;
-import dev.pileus.api.Operation;
+import dev.pileus.model.internal.state.MemberOperations;
 import dev.pileus.model.internal.state.OperationKind;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Link;
@@ -39,16 +39,7 @@ final class Underway {
                         && image.link() instanceof Link.Connected(_, var live)
                         && live;
         return (member.condition() == status && !seesAll)
-                || operations(image, member.name()).stream().anyMatch(kind::isRunning);
-    }
-
-    /// Returns the unfinished operations on a member, except token operations, which wait for a
-    /// client.
-    static List<Operation> operations(ClusterImage image, String member) {
-        return image.operations().stream()
-                .filter(operation -> operation.location().equals(member))
-                .filter(operation -> !operation.isFinished())
-                .filter(operation -> !operation.operationClass().equals(Operation.CLASS_TOKEN))
-                .toList();
+                || MemberOperations.unfinished(image, member.name()).stream()
+                        .anyMatch(kind::isRunning);
     }
 }

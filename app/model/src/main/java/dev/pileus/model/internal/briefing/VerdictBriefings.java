@@ -44,11 +44,19 @@ public final class VerdictBriefings {
         var lines =
                 Stream.of(
                                 rows.get(true),
+                                introduction(verdict, effects),
                                 Briefing.of(effects, risks, messages).lines(),
                                 rows.get(false))
                         .flatMap(List::stream)
                         .toList();
         return Briefing.under(head(verdict, effects), lines, List.of());
+    }
+
+    /// Keeps the effects from being read as those of a reboot, if the headline names no evacuation.
+    private static List<Line> introduction(MemberVerdict verdict, List<Effect> effects) {
+        return effects.isEmpty() || VerdictRow.isYes(verdict)
+                ? List.of()
+                : List.of(Line.of(Remark.neutral("services.price.otherwise")));
     }
 
     /// Names the price of the evacuation in place of a yes. What will happen comes before what may.

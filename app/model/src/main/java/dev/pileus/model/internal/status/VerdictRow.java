@@ -23,11 +23,15 @@ import java.util.stream.Stream;
 /// @param at when the evidence was read, unless it is the cluster's current state
 public record VerdictRow(Phrase title, Answer answer, Phrase ground, Optional<Instant> at) {
 
+    /// Returns whether the host may go down, now or after an evacuation.
+    public static boolean isYes(MemberVerdict verdict) {
+        return verdict.answer() == Answer.NOW || verdict.answer() == Answer.AFTER_EVACUATION;
+    }
+
     /// Returns the verdict's answer, with the condition on which it holds.
     public static Remark headline(MemberVerdict verdict) {
         var answer = verdict.answer();
-        boolean yes = answer == Answer.NOW || answer == Answer.AFTER_EVACUATION;
-        if (!yes || verdict.rivals().isEmpty()) {
+        if (!isYes(verdict) || verdict.rivals().isEmpty()) {
             return new Remark(RebootWords.tone(answer), RebootWords.answer(answer));
         }
         var names =

@@ -97,6 +97,14 @@ class MaintenanceEffectsTest {
     }
 
     @Test
+    void aNoSaysThatItsEffectsAreThoseOfAnEvacuation() {
+        var verdict = verdict(scene.add(guest("web")).status("Offline", "m3").silent("m3"));
+
+        assertThat(ENGLISH.text(verdict.headline())).isEqualTo("No.");
+        assertThat(lines(verdict)).containsSequence("An evacuation would do this:", RSYNC);
+    }
+
+    @Test
     void theVerdictIsRedIfTheEvacuationDeletesAnInstance() {
         var verdict = verdict(scene.add(guest("web").passing()));
 
