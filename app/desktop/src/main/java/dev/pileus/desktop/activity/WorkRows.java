@@ -1,6 +1,7 @@
 package dev.pileus.desktop.activity;
 
 import dev.pileus.desktop.activity.Activity.OngoingWork;
+import dev.pileus.model.operations.OperationWork;
 import dev.pileus.model.operations.OperationWork.OnInstance;
 import dev.pileus.model.operations.OperationWork.Verb;
 import dev.pileus.model.operations.RunningOperation;
@@ -16,7 +17,8 @@ import java.util.List;
 final class WorkRows {
     private WorkRows() {}
 
-    /// Returns the rows of the operations that still run.
+    /// Returns the rows of the operations that still run. An evacuation or a restore comes before
+    /// the moves that are part of it.
     static List<OngoingWork> of(List<RunningOperation> operations) {
         var groups = new LinkedHashMap<Object, List<RunningOperation>>();
         for (var one : operations) {
@@ -24,7 +26,10 @@ final class WorkRows {
                 groups.computeIfAbsent(key(one), _ -> new ArrayList<>()).add(one);
             }
         }
-        return groups.values().stream().map(WorkRows::row).toList();
+        return groups.values().stream()
+                .sorted(Comparator.comparing(parts -> !concernsMember(parts.getFirst())))
+                .map(WorkRows::row)
+                .toList();
     }
 
     /// Returns the plans, each with the progress of its migration, and then the other operations.
@@ -43,6 +48,11 @@ final class WorkRows {
         }
         rows.addAll(rest);
         return rows;
+    }
+
+    private static boolean concernsMember(RunningOperation operation) {
+        return operation.work() instanceof OperationWork.Evacuating
+                || operation.work() instanceof OperationWork.Restoring;
     }
 
     private static Object key(RunningOperation operation) {

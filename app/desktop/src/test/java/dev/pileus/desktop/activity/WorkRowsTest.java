@@ -42,6 +42,24 @@ class WorkRowsTest {
     }
 
     @Test
+    void anEvacuationComesBeforeItsMoves() {
+        var move = operation("move", Verb.MIGRATING, "default", "");
+        var evacuation =
+                new RunningOperation(
+                        "evacuation",
+                        new OperationWork.Evacuating("m1"),
+                        "m1",
+                        Instant.EPOCH,
+                        move.progress(),
+                        false,
+                        move.stage());
+
+        assertThat(WorkRows.of(List.of(move, evacuation)))
+                .extracting(OngoingWork::id)
+                .containsExactly("evacuation", "move");
+    }
+
+    @Test
     void aPlanShowsTheProgressOfItsMove() {
         var plan =
                 new OngoingWork(
