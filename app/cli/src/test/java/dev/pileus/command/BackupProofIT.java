@@ -117,11 +117,14 @@ class BackupProofIT {
                     .contains(
                             "default/changed is not proven: could not be restored",
                             "default/halting is not proven: restored, but did not run",
+                            "It was tested without its privileges",
                             "default/plain: started; it has no check",
                             "such as host folders: default/plain.",
                             "Privileged in the backup, but tested unprivileged",
                             "default/uncheckable is not proven: started, check unfinished",
                             "Only started: 1. Not proven: 3.");
+            assertThat(test(backups, 1, "plain", "typo"))
+                    .containsPattern("“typo”.* Only started: 1. Not proven: 0.");
             assertThat(inventory(backups)).isEqualTo(before);
         }
     }

@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.backup.proof;
 
+import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceState;
 import dev.pileus.api.InstanceState.InstanceStateChange;
@@ -16,6 +17,7 @@ import dev.pileus.model.internal.backup.store.StoreException;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.backup.worth.ProofResult.Verdict;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
+import dev.pileus.model.internal.instances.StartLog;
 import dev.pileus.model.internal.readiness.InstanceCommand;
 import dev.pileus.model.internal.readiness.ReadinessCheck;
 import dev.pileus.model.internal.steps.StepContext;
@@ -92,8 +94,20 @@ record InstanceTrial(
         } catch (StoreException unusable) {
             throw unusable;
         } catch (ClientException | FailedException | UncheckedIOException e) {
-            return new Ending(reached, ErrorTexts.of(e));
+            return new Ending(
+                    reached,
+                    reached == Verdict.NOT_RUNNING && losesPrivileges()
+                            ? new Phrase.Joined(
+                                    "\n",
+                                    List.of(ErrorTexts.of(e), Phrase.of("proof.wasUnprivileged")))
+                            : ErrorTexts.of(e));
         }
+    }
+
+    /// Returns whether the container was privileged, and is tested without that.
+    private boolean losesPrivileges() {
+        return Flags.isOn(source.setting(Isolation.PRIVILEGED))
+                && !Flags.isOn(definition.setting(Isolation.PRIVILEGED));
     }
 
     private void restore(StepContext context, StoredBackup backup) {
@@ -128,8 +142,14 @@ record InstanceTrial(
     private long start(StepContext context, Duration limit) {
         var server = context.server();
         var start = new InstanceStateChange("start", 0, false, false);
-        context.finish(
-                server.instances().change(definition.project(), definition.name(), start), START);
+        try {
+            context.finish(
+                    server.instances().change(definition.project(), definition.name(), start),
+                    START);
+        } catch (FailedException failure) {
+            // The log is deleted with the instance.
+            throw StartLog.explain(failure, server, InstanceKey.of(definition));
+        }
         long pid = server.instances().state(definition.project(), definition.name()).pid();
         if (definition.isVirtualMachine()
                 && !POLL.within(limit).until(() -> running(context, pid).processes() > 0)) {

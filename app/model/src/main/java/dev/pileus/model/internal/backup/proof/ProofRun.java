@@ -83,14 +83,19 @@ final class ProofRun {
         remarks.addAll(gaps);
         int passed = Collections.frequency(verdicts, Verdict.PASSED);
         int started = Collections.frequency(verdicts, Verdict.STARTED);
-        boolean done =
-                passed + started == trials.size()
-                        && remarks.stream().noneMatch(one -> one.tone() == Tone.DANGER);
+        boolean proven = passed + started == trials.size();
+        var fault = remarks.stream().filter(remark -> remark.tone() == Tone.DANGER).findFirst();
+        boolean done = proven && fault.isEmpty();
         if (done) {
             context.readBack()
                     .found(ResultFinding.holds(Phrase.of("proof.readback", trials.size())));
         }
-        var counts = Phrase.of("proof.counts", passed, started, trials.size() - passed - started);
+        Phrase counts =
+                Phrase.of("proof.counts", passed, started, trials.size() - passed - started);
+        if (proven && !done) {
+            // The counts alone would read as a pass.
+            counts = new Phrase.Joined(" ", List.of(fault.orElseThrow().headline(), counts));
+        }
         boolean unfinished = verdicts.size() < trials.size() && passed + started == verdicts.size();
         var failure = unfinished ? "proof.unfinished" : "proof.failed";
         remarks.addFirst(
