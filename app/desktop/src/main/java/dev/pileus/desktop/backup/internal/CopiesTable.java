@@ -99,11 +99,7 @@ final class CopiesTable {
     private static List<Column<InstanceCoverage>> columns() {
         return List.of(
                 Column.word("name", row -> Phrase.verbatim(row.label()), InstanceCoverage::label),
-                Column.word("copy", CopiesTable::newest, _ -> "")
-                        .dotted(row ->
-                                row.copy().isPresent() || row.elsewhere()
-                                        ? Tone.NEUTRAL
-                                        : Tone.DANGER),
+                Column.word("copy", CopiesTable::newest, _ -> "").dotted(CopiesTable::tone),
                 detail(
                         "consistency",
                         CopiesTable::capture,
@@ -119,6 +115,12 @@ final class CopiesTable {
                 .dotted(row -> row.copy().map(tone).orElse(Tone.NEUTRAL));
     }
 
+    private static Tone tone(InstanceCoverage row) {
+        return row.copy()
+                .map(copy -> copy.missedSince() ? Tone.CAUTION : Tone.NEUTRAL)
+                .orElse(row.elsewhere() ? Tone.NEUTRAL : Tone.DANGER);
+    }
+
     private static Phrase newest(InstanceCoverage row) {
         return row.copy()
                 .map(CopiesTable::taken)
@@ -128,6 +130,9 @@ final class CopiesTable {
 
     private static Phrase taken(NewestCopy copy) {
         var time = new Phrase.FullMoment(copy.backup().startedAt());
+        if (copy.missedSince()) {
+            return Phrase.of("proof.copy.missed", time);
+        }
         return copy.backup().state() == StoredBackup.State.INCOMPLETE
                 ? Phrase.of("proof.copy.incomplete", time)
                 : time;

@@ -1,25 +1,31 @@
 package dev.pileus.model.internal.backup.proof;
 
 import dev.pileus.model.internal.backup.store.BackupItem;
+import dev.pileus.model.internal.backup.store.BackupManifest;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.backup.worth.ProofResult;
 import dev.pileus.model.internal.backup.worth.ProofResult.Tested;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /// The newest archive of an instance in a folder, with the tests of that instance.
 ///
 /// @param tests the newest first; none of an earlier instance of the same name
-public record NewestCopy(StoredBackup backup, BackupItem item, List<ProofResult> tests) {
+/// @param missedSince whether a newer backup should have saved the instance, and has not
+public record NewestCopy(
+        StoredBackup backup, BackupItem item, List<ProofResult> tests, boolean missedSince) {
     /// Collects the copies of a folder, without holding backups that have none.
     public static final class Collector {
         private final Map<Tested, List<ProofResult>> tests;
         private final Map<List<String>, NewestCopy> copies = new LinkedHashMap<>();
+        private final Set<List<String>> missed = new HashSet<>();
 
         /// Starts a collection.
         ///
@@ -34,11 +40,25 @@ public record NewestCopy(StoredBackup backup, BackupItem item, List<ProofResult>
                 if (item.kind() == BackupItem.Kind.INSTANCE
                         && !backup.manifest().orElseThrow().mayLackFiles(item)) {
                     var instance = Tested.of(backup, item);
+                    var name = List.of(instance.cluster(), instance.name());
                     copies.putIfAbsent(
-                            List.of(instance.cluster(), instance.name()),
-                            new NewestCopy(backup, item, tests.getOrDefault(instance, List.of())));
+                            name,
+                            new NewestCopy(
+                                    backup,
+                                    item,
+                                    tests.getOrDefault(instance, List.of()),
+                                    missed.contains(name)));
                 }
             }
+            backup.manifest().ifPresent(this::addOmissions);
+        }
+
+        private void addOmissions(BackupManifest manifest) {
+            manifest.omissions().stream()
+                    .filter(omission -> omission.reason().isFault())
+                    .forEach(omission ->
+                            missed.add(
+                                    List.of(manifest.cluster().certificate(), omission.subject())));
         }
 
         /// Returns the copies, those that failed their test first.

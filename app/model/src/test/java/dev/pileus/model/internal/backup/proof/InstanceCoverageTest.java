@@ -55,6 +55,6 @@ class InstanceCoverageTest {
         var backup =
                 ArchiveFixture.backup(
                         Path.of("unused"), 1, BackupScope.EVERYTHING, true, List.of(instance));
-        return List.of(new NewestCopy(backup, backup.items().getFirst(), List.of()));
+        return List.of(new NewestCopy(backup, backup.items().getFirst(), List.of(), false));
     }
 }

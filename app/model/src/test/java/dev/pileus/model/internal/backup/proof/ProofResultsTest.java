@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.backup.store.BackupFolder;
+import dev.pileus.model.internal.backup.store.BackupOmission;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.backup.worth.ProofResult;
 import dev.pileus.model.internal.backup.worth.ProofResult.Tested;
@@ -111,6 +112,20 @@ class ProofResultsTest {
 
         assertThatThrownBy(() -> add(2, Verdict.PASSED)).isInstanceOf(FailedException.class);
         assertThat(results().shared()).hasContent(text);
+    }
+
+    @Test
+    void marksTheCopyOfAnInstanceThatANewerBackupHasMissed() {
+        var missed = new BackupOmission(BackupOmission.Reason.FAILED, "default/db", "");
+        var collector = new NewestCopy.Collector(List.of());
+        collector.add(
+                ProofSamples.backup(
+                        day(2), List.of(missed), ProofSamples.instance(Guest.running("web"))));
+        collector.add(FIRST);
+
+        assertThat(collector.copies())
+                .extracting(copy -> copy.item().name() + " " + copy.missedSince())
+                .containsExactly("db true", "web false");
     }
 
     private ProofResults results() {
