@@ -12,7 +12,6 @@ import dev.pileus.model.internal.stored.StoredObjects;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -21,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.stream.Stream;
 
 /// Plans the imports of a restore: where each volume and instance goes, or why it is left out. Used
@@ -42,6 +40,7 @@ final class ArchiveSteps {
     private final ConfigRewrite rewrite;
     private final RestoreDraft draft;
     private final TargetCheck check;
+    private final RestoreNamesakes existing;
     private final Map<BackupItem, PlacedVolume> volumes = new HashMap<>();
     private final Set<ImportTarget> claimed = new HashSet<>();
     private final Map<String, String> renamedVolumes = new HashMap<>();
@@ -69,6 +68,7 @@ final class ArchiveSteps {
         this.planned = planned;
         this.rewrite = rewrite;
         this.draft = draft;
+        existing = new RestoreNamesakes(survey);
         check = new TargetCheck(survey.image(), planned, survey.volumes(), survey.space());
     }
 
@@ -83,6 +83,7 @@ final class ArchiveSteps {
                                     one.pool() + "/" + one.name(),
                                     one.name() + "-" + request.newName()));
         }
+        existing.onSilentMembers(scope.instances()).forEach(draft::add);
         scope.volumes().forEach(this::addVolume);
         scope.instances().stream()
                 .sorted(Comparator.comparingLong(ArchiveSteps::bootPriority).reversed())
@@ -113,6 +114,7 @@ final class ArchiveSteps {
             if (request.selection().includes(item)) {
                 draft.omit(title, Phrase.of("restore.item.exists"));
             }
+            existing.fromOtherArchive(item, target).ifPresent(draft::add);
             volumes.put(item, new PlacedVolume(target, false));
         } else if (admits(
                 title,
@@ -225,7 +227,10 @@ final class ArchiveSteps {
         discs.forEach(disc -> sources.put(disc.pool() + "/" + disc.volume(), ""));
         var named =
                 rewrite.withVolumes(sources)
-                        .withIdentity(request.newName().isEmpty() ? "" : newUuid(item, target));
+                        .withIdentity(
+                                request.newName().isEmpty()
+                                        ? ""
+                                        : existing.unusedUuid(item, target));
         var own = named.overridingProfiles(source, target, planned);
         if (!begun
                 && !admits(
@@ -281,20 +286,6 @@ final class ArchiveSteps {
                 .filter(disk -> disk.needsVolume() && fidelity.isUnsavedIso(item, home, disk))
                 .filter(disk -> !check.hasVolume(rewrite.pool(disk.pool()), disk.volume(), target))
                 .toList();
-    }
-
-    /// Derives an unused UUID, so that planning again gives an equal plan.
-    private String newUuid(BackupItem item, ImportTarget target) {
-        var used =
-                survey.image().instances().stream()
-                        .map(one -> one.volatileKey(ConfigRewrite.UUID_KEY))
-                        .toList();
-        return Stream.iterate(item.sha256() + target.name(), seed -> seed + "+")
-                .map(seed ->
-                        UUID.nameUUIDFromBytes(seed.getBytes(StandardCharsets.UTF_8)).toString())
-                .filter(uuid -> !used.contains(uuid))
-                .findFirst()
-                .orElseThrow();
     }
 
     private void addImport(

@@ -63,7 +63,9 @@ record ArchiveTask(
                             ArchiveTransfer.progress(item.bytes(), 0, VERIFIED, context))
                     .ifPresent(damage -> {
                         backup.mark(true);
-                        throw new FailedException(damage);
+                        throw new FailedException(
+                                new Phrase.Joined(
+                                        " ", List.of(damage, Phrase.of("restore.item.damaged"))));
                     });
             upload.requireFreeName(server);
             journal.begin(object, item.sha256(), expectedUuid());

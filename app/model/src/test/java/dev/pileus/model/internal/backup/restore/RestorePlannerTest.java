@@ -155,9 +155,19 @@ class RestorePlannerTest {
         backup.earlier.put(
                 object, new RestoreJournal.Entry(1, object, "another archive", true, ""));
         assertThat(omitted()).contains("data: The name is taken");
+        assertThat(texts(plan().cautions())).contains("filled data from another backup");
         backup.earlier.put(object, new RestoreJournal.Entry(1, object, "data", true, ""));
         assertThat(targets()).extracting(ImportTarget::name).containsExactly("db");
         assertThat(plan().acknowledgement()).isEmpty();
+    }
+
+    @Test
+    void saysWhatToDoAboutANamesakeOnASilentMember() {
+        backup.add(WEB);
+        scene.add(WEB.on("m2")).status("Offline", "m2").silent("m2");
+
+        assertThat(texts(plan().cautions()))
+                .contains("exist on m2", "may still run there: web", "replace or remove");
     }
 
     @Test

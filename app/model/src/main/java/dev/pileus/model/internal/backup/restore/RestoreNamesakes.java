@@ -1,0 +1,59 @@
+package dev.pileus.model.internal.backup.restore;
+
+import dev.pileus.model.internal.backup.store.BackupItem;
+import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.text.Remark;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/// Keeps what is restored apart from the instances and volumes that the target has already.
+record RestoreNamesakes(TargetSurvey survey) {
+    /// Returns a caution for each silent member that has instances of these names.
+    List<Remark> onSilentMembers(List<BackupItem> instances) {
+        var image = survey.image();
+        var names = new TreeMap<String, List<String>>();
+        for (var item : instances) {
+            var key = new InstanceKey(item.project(), item.name());
+            image.instance(key)
+                    .flatMap(instance -> image.member(instance.location()))
+                    .filter(MemberImage::isSilent)
+                    .ifPresent(member ->
+                            names.computeIfAbsent(member.name(), _ -> new ArrayList<>())
+                                    .add(key.title()));
+        }
+        return names.entrySet().stream()
+                .map(member ->
+                        Remark.caution(
+                                "restore.item.onSilent",
+                                member.getKey(),
+                                RestoreDraft.some(member.getValue())))
+                .toList();
+    }
+
+    /// Derives an unused UUID, so that planning again gives an equal plan.
+    String unusedUuid(BackupItem item, ImportTarget target) {
+        var used =
+                survey.image().instances().stream()
+                        .map(instance -> instance.volatileKey(ConfigRewrite.UUID_KEY))
+                        .toList();
+        return Stream.iterate(item.sha256() + target.name(), seed -> seed + "+")
+                .map(seed ->
+                        UUID.nameUUIDFromBytes(seed.getBytes(StandardCharsets.UTF_8)).toString())
+                .filter(uuid -> !used.contains(uuid))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /// Returns a caution if an unfinished restore has filled the volume from another archive.
+    Optional<Remark> fromOtherArchive(BackupItem volume, ImportTarget target) {
+        return Optional.ofNullable(survey.earlier().get(ApiObject.of(volume.kind(), target)))
+                .filter(entry -> !entry.archive().equals(volume.sha256()))
+                .map(_ -> Remark.caution("restore.item.otherArchive", target.key().title()));
+    }
+}
