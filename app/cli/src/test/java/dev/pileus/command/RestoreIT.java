@@ -86,7 +86,8 @@ class RestoreIT {
         site.client("delete -f web");
         assertThat(site.restore(4, "--instance web --yes"))
                 .contains("existing volume files", "--acknowledge");
-        assertThat(site.restore(1, "--yes --acknowledge")).contains("Not restored: files.");
+        assertThat(site.restore(1, "--yes --acknowledge"))
+                .contains("done all its steps", "Not restored: files.");
         assertThat(site.client("config get web volatile.last_state.power")).isNotEqualTo("RUNNING");
         assertThat(site.client("start web\nexec web -- cat /files/a")).isEqualTo("newer");
     }
@@ -106,7 +107,8 @@ class RestoreIT {
                                 .orElseThrow());
         options += " --yes --backup " + backup.id();
         flipByte(Path.of(archive.name()));
-        assertThat(site.restore(1, options)).contains("checksum", "1 of 3 steps are done");
+        assertThat(site.restore(1, options))
+                .contains("checksum", "older backup", "1 of 3 steps are done");
         assertThat(site.client("list -f csv -c n")).isEqualTo("web");
         flipByte(Path.of(archive.name()));
 

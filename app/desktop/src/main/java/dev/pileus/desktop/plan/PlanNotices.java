@@ -139,6 +139,9 @@ final class PlanNotices {
     /// Returns the severity of an outcome's notice: danger for a failure, otherwise that of its
     /// first remark, so a completed change is not always green.
     private static Tone tone(RunResult result) {
+        if (result.isPartial()) {
+            return Tone.CAUTION;
+        }
         var outcome = result.outcome();
         return outcome.isDone() || Recheck.suits(result)
                 ? outcome.remarks().getFirst().tone()

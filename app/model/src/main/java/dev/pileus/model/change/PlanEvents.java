@@ -24,6 +24,11 @@ final class PlanEvents {
                     event("repaired", Tone.CAUTION, "ownwork.event.repaired", plan)
                             .withDetail(outcome.remarks().getFirst().sentences()));
         }
+        if (result.isPartial()) {
+            return Optional.of(
+                    event("plan-failed", Tone.CAUTION, "ownwork.event.partial", plan)
+                            .withDetail(outcome.remarks().getFirst().headline()));
+        }
         return result.report()
                 .map(report -> of(plan, report))
                 .or(() ->

@@ -3,6 +3,8 @@ package dev.pileus.model.internal.steps;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.internal.readback.ResultReport;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -44,6 +46,17 @@ public record RunResult(
                 new Outcome(false, remarks, own.states(), own.followUp()),
                 Optional.empty(),
                 differences);
+    }
+
+    /// Returns whether the plan has done its steps without a fault, but they were less than was
+    /// asked for.
+    public boolean isPartial() {
+        var tones = outcome.remarks().stream().map(Remark::tone).toList();
+        return !outcome.isDone()
+                && report.isEmpty()
+                && findings.isEmpty()
+                && tones.contains(Tone.OK)
+                && !tones.contains(Tone.DANGER);
     }
 
     public RunResult asUndo() {

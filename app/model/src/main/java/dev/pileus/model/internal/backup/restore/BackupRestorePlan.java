@@ -198,9 +198,8 @@ public record BackupRestorePlan(
         }
         var told = new ArrayList<>(outcome.remarks());
         if (!omitted.isEmpty()) {
-            told.add(
-                    outcome.isDone() ? 0 : told.size(),
-                    Remark.caution("restore.omitted.result", omittedNames()));
+            var key = outcome.isDone() ? "restore.omitted.partly" : "restore.omitted.result";
+            told.add(outcome.isDone() ? 0 : told.size(), Remark.caution(key, omittedNames()));
         }
         if (outcome.isDone()) {
             told.addAll(findings.whole() ? told.size() : 0, findings.cautions());
