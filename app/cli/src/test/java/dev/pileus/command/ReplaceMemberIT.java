@@ -98,7 +98,7 @@ class ReplaceMemberIT {
                 .contains("is no key");
         assertThat(site.plan(0, request))
                 .contains(
-                        "Data of 2 instances and 2 volumes is lost",
+                        "Data of 2 instances and 2 volumes will be lost",
                         "scratch comes back from nowhere",
                         "mail comes back from the backup",
                         "onbtrfs comes back from the old disk, pool fast");

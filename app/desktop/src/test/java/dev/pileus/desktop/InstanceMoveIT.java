@@ -169,7 +169,7 @@ class InstanceMoveIT {
         try (var window = open(incus)) {
             window.awaitImage("e1", TIMEOUT, image -> !image.instances().isEmpty());
             window.act("member.evacuate", new Entity.Member("m1"));
-            window.awaitSaid("e1 is deleted");
+            window.awaitSaid("e1 will be deleted");
             assertThat(window.node("#plan-run").isDisabled()).isTrue();
             window.photographInAllLooks("evacuation-of-ephemeral");
             window.click("#plan-cancel");

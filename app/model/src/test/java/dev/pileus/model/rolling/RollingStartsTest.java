@@ -133,12 +133,13 @@ class RollingStartsTest {
 
         var briefing = RollingBriefings.of(plan(), List.of(), scene.image(), english);
 
-        assertThat(english.text(briefing.headline())).startsWith("Data of 1 instance is lost.");
+        assertThat(english.text(briefing.headline()))
+                .startsWith("Data of 1 instance will be lost.");
         assertThat(briefing.lines())
                 .map(line -> english.text(line.remark().headline()))
                 .filteredOn(text -> text.matches(".*\\b(job|web|db)\\b.*"))
                 .containsExactly(
-                        "job is deleted",
+                        "job will be deleted",
                         "web may lose hard links and ACLs",
                         "db stays stopped",
                         "web restarts");

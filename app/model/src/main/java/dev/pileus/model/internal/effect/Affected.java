@@ -15,6 +15,9 @@ public record Affected(Type type, String name) {
         SNAPSHOT,
         BACKUP,
 
+        /// A backup that the retention policy no longer keeps.
+        EXPIRED_BACKUP,
+
         IMAGE,
         POOL,
         DISK,

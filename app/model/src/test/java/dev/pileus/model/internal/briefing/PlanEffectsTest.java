@@ -40,7 +40,7 @@ class PlanEffectsTest {
                                 InstanceRequest.ChangePower.of(
                                         Power.STOP, scene.image().instances(), false)))
                 .containsExactly(
-                        "DATA_LOST tmp is deleted Stopping deletes an ephemeral instance.",
+                        "DATA_LOST tmp will be deleted Stopping deletes an ephemeral instance.",
                         "DOWN web stays stopped");
     }
 
@@ -53,19 +53,20 @@ class PlanEffectsTest {
                         "DATA_LOST web loses all changes since the snapshot",
                         "RESTARTS web restarts");
         assertThat(effects(new InstanceRequest.DeleteSnapshot(WEB, "s1")))
-                .containsExactly("DATA_LOST web/s1 is deleted");
+                .containsExactly("DATA_LOST web/s1 will be deleted");
     }
 
     @Test
     void aForcedRemovalAdvisesAStartOnlyIfNoRepairLeftTheMemberOut() {
         scene.running("m4", "web").status("Offline", "m4");
         var removal = new MemberRequest.Remove("m4");
-        assertThat(effects(removal).getFirst()).contains("DATA_LOST web is lost", "try starting");
+        assertThat(effects(removal).getFirst())
+                .contains("DATA_LOST web will be lost", "try starting");
         assertThat(effects(removal).getLast()).contains("left on m4 may be lost");
 
         scene.member("m4", "config", Map.of(OwnWork.LEFT_OUT, "m1"));
         assertThat(effects(removal).getFirst())
-                .contains("web is lost", "copy its pools")
+                .contains("web will be lost", "copy its pools")
                 .doesNotContain("start");
     }
 

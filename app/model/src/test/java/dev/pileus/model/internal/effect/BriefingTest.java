@@ -29,9 +29,10 @@ class BriefingTest {
 
         assertThat(lines(briefing))
                 .containsExactly(
-                        "c is deleted", "b stays stopped", "Mind.", "a, d restart", "Fine.");
+                        "c will be deleted", "b stays stopped", "Mind.", "a, d restart", "Fine.");
         assertThat(ENGLISH.text(briefing.headline()))
-                .isEqualTo("Data of 1 instance is lost. 1 instance goes down. There is 1 warning.");
+                .isEqualTo(
+                        "Data of 1 instance will be lost. 1 instance goes down. There is 1 warning.");
         assertThat(briefing.tone()).isEqualTo(Tone.DANGER);
     }
 

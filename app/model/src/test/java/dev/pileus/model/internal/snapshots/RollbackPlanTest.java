@@ -71,7 +71,7 @@ class RollbackPlanTest {
         assertThat(plan.obstacles()).hasSize(refused ? 1 : 0);
         assertThat(plan.acknowledgement().isPresent()).isEqualTo(asks);
         assertThat(Briefings.effects(plan, image))
-                .filteredOn(line -> line.startsWith("DATA_LOST web/s2, web/s3 are deleted"))
+                .filteredOn(line -> line.startsWith("DATA_LOST web/s2, web/s3 will be deleted"))
                 .hasSize(asks ? 1 : 0);
     }
 
@@ -110,7 +110,7 @@ class RollbackPlanTest {
 
         pool("zfs", "true", "");
         assertThat(Briefings.effects(plan(request), image))
-                .anyMatch(line -> line.startsWith("DATA_LOST data/s2 is deleted"));
+                .anyMatch(line -> line.startsWith("DATA_LOST data/s2 will be deleted"));
     }
 
     @ParameterizedTest

@@ -43,7 +43,10 @@ public record RetentionDecision(
 
     private Effect loss() {
         var statement = isThinned() ? "retention.effect.thinned" : "effect.deleted";
-        return Effect.of(Effect.Kind.DATA_LOST, Affected.Type.BACKUP.named(name()), statement)
+        return Effect.of(
+                        Effect.Kind.DATA_LOST,
+                        Affected.Type.EXPIRED_BACKUP.named(name()),
+                        statement)
                 .because(Phrase.of("retention.effect.reason"));
     }
 
