@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// Says how old the last backup is of what a plan destroys. The remarks are added where a plan is
 /// shown, and are no part of it, so that time passing outdates neither a consent nor a plan file.
@@ -83,9 +84,7 @@ public final class BackupAge {
                                     ? Tone.CAUTION
                                     : Tone.NEUTRAL,
                             Phrase.of(
-                                    oldest.equals(Collections.max(held.values()))
-                                            ? "backupjob.plan.age"
-                                            : "backupjob.plan.oldest",
+                                    headline(held),
                                     DataIdentity.names(List.copyOf(held.keySet())),
                                     BackupStatus.age(oldest, now),
                                     new Phrase.FullMoment(oldest)),
@@ -100,6 +99,16 @@ public final class BackupAge {
                                     .orElse(limit)));
         }
         return remarks;
+    }
+
+    private static String headline(Map<DataIdentity, Instant> held) {
+        return switch (held.keySet().iterator().next().kind()) {
+            case POOL, PROJECT -> "backupjob.plan.settings";
+            case INSTANCE, VOLUME ->
+                    Set.copyOf(held.values()).size() == 1
+                            ? "backupjob.plan.age"
+                            : "backupjob.plan.oldest";
+        };
     }
 
     private static String limit(DataIdentity data) {
