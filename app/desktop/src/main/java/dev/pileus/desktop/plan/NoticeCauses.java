@@ -2,7 +2,10 @@ package dev.pileus.desktop.plan;
 
 import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.definitions.DefinitionDeletion;
+import dev.pileus.model.definitions.DefinitionPlan;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Subject;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -37,9 +40,23 @@ final class NoticeCauses {
         }
     }
 
-    /// Removes the failures of equal changes. Another change may have left their cause in place.
+    /// Removes the failures of equal changes, and of creations that this one settles. Any other
+    /// change may have left their cause in place.
     void succeeded(PlannedChange change) {
-        notices.removeIf(notice -> change.equals(failures.get(notice)));
+        notices.removeIf(notice ->
+                change.equals(failures.get(notice))
+                        || (failures.get(notice) instanceof DefinitionPlan failed
+                                && settles(change, failed.wanted().entity())));
+    }
+
+    /// Returns whether a change has created or deleted a pool or network.
+    private static boolean settles(PlannedChange change, Subject begun) {
+        return switch (change) {
+            case DefinitionPlan creation ->
+                    creation.wanted().entity().equals(begun) && creation.silent().isEmpty();
+            case DefinitionDeletion deletion -> deletion.users().containsKey(begun);
+            default -> false;
+        };
     }
 
     /// Removes the notices whose members have each left, even if a new host has since taken a name.

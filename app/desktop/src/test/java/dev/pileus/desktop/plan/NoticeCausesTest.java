@@ -5,9 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.desktop.SampleCluster;
 import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.definitions.DefinitionDeletion;
+import dev.pileus.model.definitions.DefinitionPlan;
+import dev.pileus.model.definitions.DefinitionRequest;
+import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.request.ClusterRequest;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -19,6 +24,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class NoticeCausesTest {
+    private static final StockCommands COMMANDS =
+            new StockCommands(SampleCluster.image().server().product(), "");
+
     private final WindowNotice notice = WindowNotice.of(Tone.DANGER, Phrase.verbatim("Act"));
     private final List<WindowNotice> notices = new ArrayList<>(List.of(notice));
     private final NoticeCauses causes = new NoticeCauses(notices);
@@ -45,6 +53,24 @@ class NoticeCausesTest {
     }
 
     @Test
+    void aFailedCreationLeavesWhenItsPoolIsDeletedOrCreatedOtherwise() {
+        var deletion =
+                DefinitionDeletion.of(
+                        List.of(new Entity.StoragePool("fast")),
+                        ClusterImage.nothing().definitions(),
+                        COMMANDS);
+        for (var success : List.of(deletion, creation("fast", "btrfs"))) {
+            notices.add(notice);
+            causes.untilSuccess(notice, creation("fast", "zfs"));
+            causes.succeeded(creation("other", "zfs"));
+            assertThat(notices).contains(notice);
+
+            causes.succeeded(success);
+            assertThat(notices).isEmpty();
+        }
+    }
+
+    @Test
     void theSummaryOfALongErrorKeepsTheCauseAtItsEnd() {
         var error = Phrase.verbatim("Failed to copy: ".repeat(100) + "no space left");
         var outcome =
@@ -55,6 +81,13 @@ class NoticeCausesTest {
                 .startsWith("Not moved. Failed to copy")
                 .endsWith("no space left")
                 .hasSizeLessThan(700);
+    }
+
+    private static PlannedChange creation(String pool, String driver) {
+        return DefinitionPlan.of(
+                DefinitionRequest.begun(DefinitionRequest.Kind.POOL, "", pool, driver),
+                ClusterImage.nothing(),
+                COMMANDS);
     }
 
     private static PlannedChange revocation(String member) {
