@@ -201,15 +201,32 @@ public final class DefinitionActions {
                     definitions()
                             .pool(name)
                             .map(pool ->
-                                    DefinitionRequest.begun(Kind.POOL, "", name, pool.driver()));
+                                    begun(Kind.POOL, entity, pool.driver(), pool.description()));
             case Entity.Network(var project, var name) ->
                     definitions()
                             .network(project, name)
                             .map(network ->
-                                    DefinitionRequest.begun(
-                                            Kind.NETWORK, project, name, network.type()));
+                                    begun(
+                                            Kind.NETWORK,
+                                            entity,
+                                            network.type(),
+                                            network.description()));
             default -> Optional.empty();
         };
+    }
+
+    private static DefinitionRequest begun(
+            Kind kind, Subject entity, String type, String description) {
+        return new DefinitionRequest(
+                kind,
+                entity.project(),
+                entity.name(),
+                type,
+                description,
+                Map.of(),
+                Map.of(),
+                true,
+                List.of());
     }
 
     private void define(Kind kind, Optional<DefinitionRequest> begun) {

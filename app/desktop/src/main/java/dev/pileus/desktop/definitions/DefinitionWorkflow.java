@@ -58,6 +58,7 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
     private final DefinitionKeys keys;
     private Optional<MemberGrid> grid = Optional.empty();
     private Optional<Consumer<DefinitionRequest>> restart = Optional.empty();
+    private boolean restarting;
 
     /// The member-specific input of an earlier attempt, by member name.
     private Map<String, Map<String, String>> earlier = Map.of();
@@ -122,7 +123,17 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
     @Override
     protected Optional<Remedy> extra(Page page) {
         return restart.map(chosen ->
-                new Remedy(Phrase.of("definitions.restart"), () -> chosen.accept(draft())));
+                new Remedy(
+                        Phrase.of("definitions.restart"),
+                        () -> {
+                            restarting = true;
+                            chosen.accept(draft());
+                        }));
+    }
+
+    @Override
+    protected boolean isAtReview() {
+        return !restarting;
     }
 
     private DefinitionRequest draft() {
@@ -348,6 +359,7 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
                 defined.getOrDefault(member, Map.of())
                         .keySet()
                         .forEach(key -> settings.putIfAbsent(key, "")));
+        restarting = false;
         finished.accept(definition(name.get().strip(), changed));
     }
 }

@@ -85,7 +85,7 @@ public final class WizardDialog {
 
         @Override
         public Optional<Node> stepsAtReview(Messages messages) {
-            if (!workflow.steps().contains(workflow.reviewStep())) {
+            if (!workflow.isAtReview()) {
                 return Optional.empty();
             }
             var bar = new StepsBar(workflow.steps(), messages);

@@ -100,6 +100,11 @@ public abstract class WizardWorkflow<P> implements AutoCloseable {
     /// Returns the titles in the steps bar; a step may have several pages.
     protected abstract List<Phrase> steps();
 
+    /// Returns whether a plan dialog that now covers the wizard is one of its steps.
+    protected boolean isAtReview() {
+        return steps().contains(reviewStep());
+    }
+
     /// Returns the step that takes place in the plan dialog, if [#steps] has it.
     protected Phrase reviewStep() {
         return Phrase.of("definitions.review");
