@@ -63,7 +63,7 @@ public record ServerReview(
 
         ServerReview read(ClusterConnection opened, ClusterImage image) {
             var target = request.target();
-            var keys = KeyChoice.of(cluster, defaults(), target.chosen());
+            var given = KeyChoice.of(cluster, defaults(), target.chosen());
             var devices = Reads.attempt(() -> opened.api().server().devices(""));
             var paths = new ArrayList<String>();
             devices.orElse(HostDevices.NONE)
@@ -71,7 +71,7 @@ public record ServerReview(
                     .disks()
                     .forEach(disk -> paths.add(disk.path()));
             for (var pool : OwnKeys.pools(cluster)) {
-                paths.addAll(PoolSetup.paths(pool, keys.effective().of(Owner.POOL, pool.name())));
+                paths.addAll(PoolSetup.paths(pool, given.effective().of(Owner.POOL, pool.name())));
             }
             var host =
                     view(
@@ -80,6 +80,10 @@ public record ServerReview(
                             opened.api().firstEndpoint().toString(),
                             AddressChecks.peers(cluster),
                             paths);
+            var keys =
+                    host.directory()
+                            .map(state -> given.withoutDefaultSources(cluster, state))
+                            .orElse(given);
             var server = ServerSurvey.read(opened.api(), image, devices, host);
             var checks = new ArrayList<>(identity(opened));
             var address =

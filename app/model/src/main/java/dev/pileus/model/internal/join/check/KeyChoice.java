@@ -40,6 +40,19 @@ public record KeyChoice(OwnKeys chosen, OwnKeys effective) {
         return new KeyChoice(chosen, effective);
     }
 
+    /// Returns the choice without the sources that only spell out the server's default. The server
+    /// makes those itself, and refuses them if they exist.
+    public KeyChoice withoutDefaultSources(ClusterImage cluster, String stateDirectory) {
+        var values = new HashMap<>(effective.values());
+        for (var pool : OwnKeys.pools(cluster)) {
+            values.replace(
+                    Owner.POOL.id(pool.name(), OwnKeys.SOURCE),
+                    stateDirectory + "/" + PoolSetup.place(pool, ""),
+                    "");
+        }
+        return new KeyChoice(chosen, new OwnKeys(values));
+    }
+
     /// Refuses the chosen settings that would have no effect, since a server ignores them.
     public List<JoinCheck> unknown() {
         return chosen.values().keySet().stream()

@@ -55,7 +55,7 @@ public record PoolSetup(
     /// Returns the paths whose content decides how a pool is set up.
     public static List<String> paths(StoragePool pool, Map<String, String> keys) {
         return Stream.concat(
-                        Stream.of(folder(pool), place(pool, source(keys))),
+                        Stream.of(folder(pool), place(pool, ""), place(pool, source(keys))),
                         disks(pool, source(keys)).stream())
                 .filter(path -> !path.isEmpty())
                 .distinct()

@@ -200,6 +200,19 @@ class PoolChecksTest {
                 .containsOnlyKeys("pool:data:source", "pool:data:zfs.pool_name");
     }
 
+    @Test
+    void takesTheServersOwnDefaultSourceForAnEmptyOne() {
+        var cluster = JoinScene.cluster("dir");
+        var chosen = new OwnKeys(Map.of("pool:data:source", "/var/lib/incus/storage-pools/data"));
+        var keys = KeyChoice.of(cluster, OwnKeys.NONE, chosen);
+
+        var there = keys.withoutDefaultSources(cluster, "/var/lib/incus");
+
+        assertThat(there.effective().memberConfig(OwnKeys.Owner.POOL, "data")).isEmpty();
+        assertThat(there.unknown()).isEmpty();
+        assertThat(keys.withoutDefaultSources(cluster, "/srv/incus")).isEqualTo(keys);
+    }
+
     private static Optional<MemberRecords> former(String source) {
         return Optional.of(JoinScene.records(source, WEB));
     }
