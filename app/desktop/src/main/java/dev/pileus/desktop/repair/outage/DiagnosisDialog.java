@@ -71,6 +71,7 @@ record DiagnosisDialog(Shell shell, DiagnosisSession session, String member, Com
             addLog(form, lifetime);
         }
         add(form, "ways", State::ways, this::ways);
+        add(form, "first", DiagnosisDialog::lacksHosts, this::firstResort);
         add(form, "last-resort", State::offersRepair, this::lastResort);
         var title =
                 Widgets.uncut(
@@ -254,6 +255,22 @@ record DiagnosisDialog(Shell shell, DiagnosisSession session, String member, Com
                 button.getStyleClass().add("accent");
             }
             form.add(row(messages.text(way.hint()), button));
+        }
+    }
+
+    /// Returns whether the repair would be the only advice, because no faulty host could be asked.
+    private static boolean lacksHosts(State now) {
+        return now.offersRepair()
+                && now.ways().isEmpty()
+                && now.diagnosis().stream()
+                        .flatMap(known -> known.faulty().stream())
+                        .allMatch(asked -> asked.reading().state().isEmpty());
+    }
+
+    private void firstResort(Form form, boolean needed) {
+        if (needed && member.isEmpty()) {
+            form.section(Phrase.of("outage.next"))
+                    .add(Widgets.paragraph(form.messages().text("outage.first")));
         }
     }
 

@@ -141,6 +141,18 @@ class ClusterDiagnosisTest {
     }
 
     @Test
+    void suggestsAStartOnlyWhereTheConnectionIsRefused() {
+        scene.m2.port(State.ACCEPTS);
+        scene.m3.port(State.CLOSED);
+
+        assertThat(scene.diagnosis().faulty())
+                .filteredOn(member ->
+                        member.findings().getFirst().next().toString().contains("unknown.refuses"))
+                .extracting(MemberDiagnosis::name)
+                .containsExactly("m3");
+    }
+
+    @Test
     void blamesNoHostIfThisComputerReachesNone() {
         scene.hasLeader = false;
         Stream.of(scene.m1, scene.m2, scene.m3).forEach(member -> member.port(State.SILENT));

@@ -4,6 +4,7 @@ import dev.pileus.model.internal.diagnosis.evidence.ClusterEvidence;
 import dev.pileus.model.internal.diagnosis.evidence.MemberReading;
 import dev.pileus.model.internal.diagnosis.evidence.PortReading;
 import dev.pileus.model.text.Phrase;
+import java.util.List;
 import java.util.Optional;
 
 /// Stands for the lack of evidence, and lists what was seen.
@@ -41,8 +42,13 @@ final class UnknownCause implements OutageCause {
                                         .map(text -> Phrase.of("diagnosis.evidence.relayed", text)))
                         .and(Optional.of(EvidenceTexts.host(member)));
         if (member.state().isEmpty()) {
+            var next = Phrase.of("diagnosis.unknown.noHost", member.name());
+            var usually = Phrase.of("diagnosis.unknown.refuses", member.name());
             return Optional.of(
-                    finding.withNext(Phrase.of("diagnosis.unknown.noHost", member.name())));
+                    finding.withNext(
+                            member.port().state() == PortReading.State.CLOSED
+                                    ? new Phrase.Joined(" ", List.of(usually, next))
+                                    : next));
         }
         return Optional.of(
                 member.port().state() == PortReading.State.ACCEPTS
