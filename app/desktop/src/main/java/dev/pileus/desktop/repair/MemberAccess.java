@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import javafx.beans.Observable;
@@ -31,6 +32,8 @@ import javafx.beans.property.StringProperty;
 final class MemberAccess {
     static final List<Product> PRODUCTS = List.of(Product.INCUS, Product.LXD, Product.PILEUS);
 
+    private static final int MOST_CANDIDATES = 10;
+
     private final Server server;
     private final List<Endpoint> endpoints;
     final HostRoute route;
@@ -41,6 +44,9 @@ final class MemberAccess {
 
     private String proposedDirectory = "";
     private Way proposedWay = Way.HERE;
+
+    /// Whether the values have been used for a shell, after which only the user may change them.
+    private boolean used;
 
     /// The title of the selected server product, one of [#PRODUCTS].
     final StringProperty product = new SimpleStringProperty();
@@ -143,14 +149,7 @@ final class MemberAccess {
     void adopt(HostSettings settings, List<DatabaseMember> members) {
         saved = Optional.of(settings);
         if (endpoints.getFirst() instanceof Endpoint.Https first) {
-            var name =
-                    members.stream()
-                            .filter(one ->
-                                    HostAddress.tryParse(one.url())
-                                            .equals(Optional.of(first.address())))
-                            .map(DatabaseMember::name)
-                            .findFirst()
-                            .orElse("");
+            var name = memberAt(first.toString(), members).name();
             proposeSaved(settings, new MemberPlaceholders(name, first.address().toString()));
         } else if (route.jump().isPresent()) {
             proposeDirectory(
@@ -186,6 +185,41 @@ final class MemberAccess {
 
     private static String filled(String template, MemberPlaceholders values) {
         return values.arePlainIn(template) ? values.fill(template) : template;
+    }
+
+    /// Returns the first few addresses of the connection as members, named by their address.
+    List<DatabaseMember> candidates() {
+        return endpoints.stream()
+                .filter(Endpoint.Https.class::isInstance)
+                .map(Endpoint::toString)
+                .limit(MOST_CANDIDATES)
+                .map(url -> new DatabaseMember(url, url, "", Optional.empty()))
+                .toList();
+    }
+
+    /// Proposes the first of the [#candidates] that answers, unless the user has chosen a host.
+    void prefer(Set<String> answering, List<DatabaseMember> members) {
+        if (used
+                || !member.get().isEmpty()
+                || !host.get().equals(proposedHost)
+                || !(endpoints.getFirst() instanceof Endpoint.Https)) {
+            return;
+        }
+        candidates().stream()
+                .map(DatabaseMember::url)
+                .filter(answering::contains)
+                .findFirst()
+                .map(url -> memberAt(url, members))
+                .ifPresent(this::aimAt);
+    }
+
+    /// Returns the member at an address; its name is empty if it is unknown.
+    private static DatabaseMember memberAt(String url, List<DatabaseMember> members) {
+        return members.stream()
+                .filter(known ->
+                        HostAddress.tryParse(known.url()).equals(HostAddress.tryParse(url)))
+                .findFirst()
+                .orElse(new DatabaseMember("", url, "", Optional.empty()));
     }
 
     /// Suggests SSH destinations, one per host of the HTTPS endpoints.
@@ -230,6 +264,7 @@ final class MemberAccess {
     }
 
     CommandShell shell() {
+        used = true;
         return route.shell(way.get() == Way.SSH ? host.get().strip() : "");
     }
 

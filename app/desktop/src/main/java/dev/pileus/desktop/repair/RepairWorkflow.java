@@ -169,11 +169,21 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
                 "read host settings",
                 lifetime,
                 () -> hosts.get().known(),
-                known ->
-                        known.ifPresent(
-                                settings -> access.adopt(settings, diagnosis.get().members())),
+                known -> {
+                    known.ifPresent(settings -> access.adopt(settings, diagnosis.get().members()));
+                    proposeSurvivor(lifetime);
+                },
                 failure -> fail(WizardError.unexpected(failure)));
         return this;
+    }
+
+    private void proposeSurvivor(Lifetime lifetime) {
+        tasks.start(
+                "find a survivor",
+                lifetime,
+                () -> AnsweringMembers.probeOver(route, access.candidates()),
+                probes -> access.prefer(probes.certificates().keySet(), diagnosis.get().members()),
+                failure -> fail(WizardError.unexpected(failure)));
     }
 
     private void update(Diagnosis newer) {

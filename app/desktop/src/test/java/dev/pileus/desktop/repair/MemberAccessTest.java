@@ -53,6 +53,22 @@ class MemberAccessTest {
     }
 
     @Test
+    void proposesAHostThatAnswersUntilOneIsTypedOrUsed() {
+        var answering = Set.of(member(2).url());
+        var fresh = ofTwoMembers();
+        var typed = ofTwoMembers();
+        typed.host.set("me@10.0.0.1");
+        var used = ofTwoMembers();
+        used.shell();
+
+        List.of(fresh, typed, used).forEach(form -> form.prefer(answering, List.of()));
+
+        assertThat(List.of(fresh, typed, used))
+                .extracting(form -> form.host.get())
+                .containsExactly("root@10.0.0.2", "me@10.0.0.1", "root@10.0.0.1");
+    }
+
+    @Test
     void waitsForTheNameOfAnUnknownMember() {
         access.adopt(settings, List.of());
 
@@ -66,6 +82,13 @@ class MemberAccessTest {
 
         assertThat(remote.shell().host()).isEqualTo("me@node1");
         assertThat(remote.directory.get()).isEqualTo("/srv/incus");
+    }
+
+    private MemberAccess ofTwoMembers() {
+        return new MemberAccess(
+                ClusterImage.nothing().server(),
+                List.of(Endpoint.parse("10.0.0.1"), Endpoint.parse("10.0.0.2")),
+                access.route);
     }
 
     private static MemberAccess access(String address, Route route) {
