@@ -26,6 +26,8 @@ public final class ActionMenu {
                     Action.Section.MORE,
                     "actions.more");
 
+    private static final int LONG_REASON = 50;
+
     private ActionMenu() {}
 
     /// Returns one item per action, in sections with separators and the destructive ones last. A
@@ -72,6 +74,7 @@ public final class ActionMenu {
         var title =
                 hindrance
                         .map(messages::text)
+                        .map(ActionMenu::brief)
                         .map(why -> messages.text("actions.hindered", plain.replace("…", ""), why))
                         .orElse(plain);
         var item = new MenuItem(title, Icons.of(action.icon()));
@@ -83,6 +86,11 @@ public final class ActionMenu {
         }
         item.setOnAction(_ -> action.run().accept(entity));
         return item;
+    }
+
+    /// Returns the first sentence of a long reason, since a menu is as wide as its longest item.
+    private static String brief(String reason) {
+        return reason.length() <= LONG_REASON ? reason : reason.split("(?<=\\.) |(?<=。)", 2)[0];
     }
 
     /// A menu accelerator that is displayed but never matches: a real one would also fire while the
