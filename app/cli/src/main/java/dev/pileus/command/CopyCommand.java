@@ -115,7 +115,9 @@ final class CopyCommand extends ConsoleCommand {
                         || !instance.matches("[^/]+/[^/]+")
                         || (mode != Mode.AUTO && mode != Mode.ARCHIVE)
                 : !sourceMember.isEmpty()) {
-            throw new CommandFailure(Phrase.of("transfer.volume.usage"), CommandFailure.USAGE);
+            throw new CommandFailure(
+                    Phrase.of(volume ? "transfer.volume.usage" : "transfer.volume.needed"),
+                    CommandFailure.USAGE);
         }
         try (var cluster = connect.open(invocation)) {
             var image = ClusterReading.fresh(cluster, invocation);

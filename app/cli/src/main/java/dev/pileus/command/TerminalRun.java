@@ -12,6 +12,7 @@ import dev.pileus.model.members.ObservedStates;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Intervals;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Tone;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -117,7 +118,13 @@ final class TerminalRun implements PlannedChange.Progress {
         progressLine.clear();
         ResultBriefings.states(result).forEach(this::tell);
         var briefing = ResultBriefings.of(result, ClusterImage.nothing());
-        invocation.println(BriefingText.remark(briefing.head(), invocation.messages()));
+        // "Caution:" before a success would read as if that were the problem. The cautions follow.
+        var first = result.outcome().remarks().getFirst();
+        var head =
+                result.outcome().isDone() && briefing.tone() == Tone.CAUTION
+                        ? first
+                        : briefing.head();
+        invocation.println(BriefingText.remark(head, invocation.messages()));
         BriefingText.lines(briefing, invocation).forEach(invocation::println);
         finished.countDown();
     }
