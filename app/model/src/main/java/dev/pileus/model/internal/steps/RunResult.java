@@ -49,13 +49,13 @@ public record RunResult(
     }
 
     /// Returns whether the plan has done its steps without a fault, but they were less than was
-    /// asked for.
+    /// asked for. Such a plan puts a caution before its message of success.
     public boolean isPartial() {
         var tones = outcome.remarks().stream().map(Remark::tone).toList();
         return !outcome.isDone()
                 && report.isEmpty()
                 && findings.isEmpty()
-                && tones.contains(Tone.OK)
+                && tones.indexOf(Tone.OK) > 0
                 && !tones.contains(Tone.DANGER);
     }
 

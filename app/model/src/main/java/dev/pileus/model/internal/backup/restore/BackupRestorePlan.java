@@ -7,6 +7,7 @@ import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.planning.Footprint;
 import dev.pileus.model.internal.planning.Identifying;
+import dev.pileus.model.internal.readback.ResultReport;
 import dev.pileus.model.internal.steps.PlanRuns;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -192,14 +193,33 @@ public record BackupRestorePlan(
         try (var _ = backup.hold()) {
             outcome = StepPlan.super.run(permit, progress);
         }
+        var report =
+                Optional.of(outcome)
+                        .filter(Outcome::isDone)
+                        .map(_ -> PlanRuns.readBack(permit).confirm());
         // The journal lets the next run start again what has not kept running.
-        if (outcome.isDone() && PlanRuns.readBack(permit).confirm().isAsPlanned()) {
+        if (report.filter(ResultReport::isAsPlanned).isPresent()) {
             restored.forEach(journal::forget);
         }
-        var told = new ArrayList<>(outcome.remarks());
-        if (!omitted.isEmpty()) {
-            var key = outcome.isDone() ? "restore.omitted.partly" : "restore.omitted.result";
-            told.add(outcome.isDone() ? 0 : told.size(), Remark.caution(key, omittedNames()));
+        return conclude(outcome, report);
+    }
+
+    /// Adds to the outcome of the steps what the restore lacks.
+    ///
+    /// @param report empty if a step has failed
+    Outcome conclude(Outcome outcome, Optional<ResultReport> report) {
+        // The runner reports an unconfirmed result only of a plan that is done.
+        var doubts = report.filter(found -> !found.isAsPlanned() && !isWhole());
+        var told = new ArrayList<>(doubts.map(ResultReport::remarks).orElse(outcome.remarks()));
+        if (!omitted.isEmpty() && outcome.isDone() && doubts.isEmpty()) {
+            var names = RestoreDraft.some(restored.stream().map(ApiObject::title).toList());
+            told.addFirst(
+                    Remark.caution(
+                            "restore.omitted.partly",
+                            restored.isEmpty() ? Phrase.of("restore.omitted.definitions") : names,
+                            omittedNames()));
+        } else if (!omitted.isEmpty()) {
+            told.add(Remark.caution("restore.omitted.result", omittedNames()));
         }
         if (outcome.isDone()) {
             told.addAll(findings.whole() ? told.size() : 0, findings.cautions());

@@ -10,12 +10,16 @@ import dev.pileus.api.Project;
 import dev.pileus.api.Server;
 import dev.pileus.api.StoragePool;
 import dev.pileus.model.actions.Script;
+import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.internal.backup.store.BackupDefinitions.PerMember;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupOmission;
 import dev.pileus.model.internal.briefing.PlanEffects;
 import dev.pileus.model.internal.planning.Planner;
+import dev.pileus.model.internal.readback.ResultFinding;
+import dev.pileus.model.internal.readback.ResultReport;
+import dev.pileus.model.internal.steps.RunResult;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
@@ -30,6 +34,7 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -168,6 +173,33 @@ class RestorePlannerTest {
 
         assertThat(texts(plan().cautions()))
                 .contains("exist on m2", "may still run there: web", "replace or remove");
+    }
+
+    @Test
+    void isDoneInPartOnlyIfWhatItRestoredIsConfirmed() {
+        backup.add(WEB).volume("data", "m2");
+        scene.add(WEB);
+        var plan = plan();
+        var steps =
+                new PlannedChange.Outcome(true, List.of(plan.result()), Map.of(), Optional.empty());
+        var unread =
+                ResultFinding.notConfirmed(
+                        Phrase.verbatim("data was not read."), Phrase.verbatim(""));
+
+        var confirmed =
+                plan.conclude(
+                        steps, Optional.of(new ResultReport(List.of(), List.of(), List.of())));
+        var unconfirmed =
+                plan.conclude(
+                        steps,
+                        Optional.of(new ResultReport(List.of(unread), List.of(), List.of())));
+
+        assertThat(RunResult.of(confirmed).isPartial()).isTrue();
+        assertThat(texts(confirmed.remarks())).contains("Restored: data. Not restored: web.");
+        assertThat(RunResult.of(unconfirmed).isPartial()).isFalse();
+        assertThat(texts(unconfirmed.remarks()))
+                .contains("data was not read.", "Not restored: web.")
+                .doesNotContain("Restored");
     }
 
     @Test
