@@ -5,6 +5,7 @@ import dev.pileus.api.StorageVolume;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.instances.PowerChange;
+import dev.pileus.model.internal.backup.restore.RestoreNamesakes;
 import dev.pileus.model.internal.forecast.start.ReplicaStops;
 import dev.pileus.model.internal.planning.Identifying;
 import dev.pileus.model.internal.planning.PlanFacts;
@@ -135,11 +136,13 @@ final class Consequences {
 
     /// Omits that replicas were not asked: `pileus plan` cannot ask them, and `pileus apply` does.
     /// Omits the shutdown limits, which earlier releases did not save and each stop reads anew.
+    /// Omits the advice on namesakes in a restore, which they did not save either.
     private static Stream<Remark> warnings(PlannedChange plan, PlanSheet sheet) {
         return Stream.of(sheet.remarks(), plan.obstacles(), plan.cautions())
                 .flatMap(List::stream)
                 .filter(one -> !ReplicaStops.isUnasked(one))
-                .filter(remark -> !ShutdownLimit.isNamedBy(remark));
+                .filter(remark -> !ShutdownLimit.isNamedBy(remark))
+                .filter(remark -> !RestoreNamesakes.isAdvice(remark));
     }
 
     private static Consequence remark(Remark remark, Messages messages) {

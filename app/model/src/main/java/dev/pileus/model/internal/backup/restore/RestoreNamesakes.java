@@ -3,17 +3,34 @@ package dev.pileus.model.internal.backup.restore;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 
 /// Keeps what is restored apart from the instances and volumes that the target has already.
-record RestoreNamesakes(TargetSurvey survey) {
+public final class RestoreNamesakes {
+    private static final String ON_SILENT = "restore.item.onSilent";
+    private static final String OTHER_ARCHIVE = "restore.item.otherArchive";
+
+    private final TargetSurvey survey;
+
+    RestoreNamesakes(TargetSurvey survey) {
+        this.survey = survey;
+    }
+
+    /// Returns whether a remark is one of the cautions of this class.
+    public static boolean isAdvice(Remark remark) {
+        return remark.headline() instanceof Phrase.Keyed keyed
+                && Set.of(ON_SILENT, OTHER_ARCHIVE).contains(keyed.key());
+    }
+
     /// Returns a caution for each silent member that has instances of these names.
     List<Remark> onSilentMembers(List<BackupItem> instances) {
         var image = survey.image();
@@ -30,9 +47,7 @@ record RestoreNamesakes(TargetSurvey survey) {
         return names.entrySet().stream()
                 .map(member ->
                         Remark.caution(
-                                "restore.item.onSilent",
-                                member.getKey(),
-                                RestoreDraft.some(member.getValue())))
+                                ON_SILENT, member.getKey(), RestoreDraft.some(member.getValue())))
                 .toList();
     }
 
@@ -54,6 +69,6 @@ record RestoreNamesakes(TargetSurvey survey) {
     Optional<Remark> fromOtherArchive(BackupItem volume, ImportTarget target) {
         return Optional.ofNullable(survey.earlier().get(ApiObject.of(volume.kind(), target)))
                 .filter(entry -> !entry.archive().equals(volume.sha256()))
-                .map(_ -> Remark.caution("restore.item.otherArchive", target.key().title()));
+                .map(_ -> Remark.caution(OTHER_ARCHIVE, target.key().title()));
     }
 }
