@@ -16,6 +16,7 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -128,6 +129,9 @@ public record PrunePlan(Retention retention, List<RetentionDecision> shown, bool
                         .map(one -> result(one, left))
                         .map(List::of)
                         .forEach(PlanRuns.readBack(permit)::expect);
+            } else {
+                // A notice shows only the first remark.
+                remarks.sort(Comparator.comparing(remark -> remark.tone() == Tone.OK));
             }
             return new Outcome(Retention.succeeded(remarks), remarks, Map.of(), Optional.empty());
         } catch (FailedException e) {
