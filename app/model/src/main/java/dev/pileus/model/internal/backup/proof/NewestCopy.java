@@ -2,6 +2,7 @@ package dev.pileus.model.internal.backup.proof;
 
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupManifest;
+import dev.pileus.model.internal.backup.store.BackupOmission;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.backup.worth.ProofResult;
 import dev.pileus.model.internal.backup.worth.ProofResult.Tested;
@@ -56,6 +57,7 @@ public record NewestCopy(
         private void addOmissions(BackupManifest manifest) {
             manifest.omissions().stream()
                     .filter(omission -> omission.reason().isFault())
+                    .filter(omission -> omission.reason() != BackupOmission.Reason.THINNED)
                     .forEach(omission ->
                             missed.add(
                                     List.of(manifest.cluster().certificate(), omission.subject())));
