@@ -130,7 +130,7 @@ class DefinitionsIT {
             window.awaitSaid(" of ");
             window.photograph("pool-usage-" + cluster.getClass().getSimpleName());
             robot.push(KeyCode.DELETE);
-            window.awaitSaid("Delete fast");
+            window.awaitSaid("Delete “fast”");
             window.click("#plan-run");
             await().atMost(TIMEOUT)
                     .until(() -> window.image().definitions().pool("fast").isEmpty());
