@@ -91,7 +91,7 @@ class CheckedJoinIT {
 
         refuses("m4 --set pool:files:source=" + folder + "/none", "has no " + folder + "/none");
         refuses("m4 --set pool:files:source=" + site.folder("m1"), "holds data");
-        refuses("m4 --set pool:flies:source=/srv", "pool:flies:source is no key");
+        refuses("m4 --set pool:flies:source=/srv", "pool:flies:source names no pool");
         var leftover = cluster.member("m4").stateDir() + "/storage-pools/fast";
         Command.of("mkdir", leftover).output();
         refuses("m4", "The folder " + leftover + " is left");

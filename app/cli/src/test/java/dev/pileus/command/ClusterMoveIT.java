@@ -213,7 +213,7 @@ class ClusterMoveIT {
                     .contains("already has a volume");
             assertThat(clusters().copy(1, "default/none", "--volume")).contains("default/none");
             assertThat(clusters().copy(2, "default/data", "--volume", "--move"))
-                    .contains("only copies");
+                    .contains("can only be copied");
             assertThat(clusters().copy(0, "default/data", "--volume", "--name=alone"))
                     .contains("Copied a:default/data to b:default/alone.");
             assertThat(volumes(b)).contains("custom,data", "custom,alone");

@@ -95,7 +95,7 @@ class ReplaceMemberIT {
         assertThat(site.plan(4, request + " --set pool:fast:source.wipe=true"))
                 .contains("never wiped");
         assertThat(site.plan(4, request + " --set pool:fast:source.recover=true"))
-                .contains("is no key");
+                .contains("names no pool or network");
         assertThat(site.plan(0, request))
                 .contains(
                         "Data of 2 instances and 2 volumes will be lost",
