@@ -11,6 +11,11 @@ public record InternalCapabilities(Server server) {
         return server.has("authorization_scriptlet");
     }
 
+    /// Returns whether a standalone server drops the connection when its offline threshold is set.
+    public boolean needsClusterForOfflineThreshold() {
+        return server.product() == Product.INCUS;
+    }
+
     /// Returns whether a folder of a pool's name in the state directory prevents its creation. A
     /// scan for unknown volumes leaves such a folder.
     public boolean refusesLeftoverPoolFolders() {

@@ -4,6 +4,7 @@ import dev.pileus.client.SettingRules;
 import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.internal.backup.restore.RestoreDraft.Phase;
 import dev.pileus.model.internal.backup.store.SavedSettings;
+import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.settings.SecretValues;
 import dev.pileus.model.settings.ServerKeys;
@@ -34,6 +35,7 @@ record ServerKeySteps(
         ACCESS,
         MASKED,
         UNKNOWN,
+        STANDALONE,
         VOLUME,
         KEPT
     }
@@ -114,6 +116,12 @@ record ServerKeySteps(
         }
         if (!change.before().isEmpty()) {
             return Optional.of(Left.KEPT);
+        }
+        if (key.equals(ServerKeys.OFFLINE_THRESHOLD)
+                && !target.image().cluster().enabled()
+                && new InternalCapabilities(target.image().server())
+                        .needsClusterForOfflineThreshold()) {
+            return Optional.of(Left.STANDALONE);
         }
         return Optional.of(Left.VOLUME)
                 .filter(_ -> SavedSettings.namesVolume(key) && !hasVolume(change));

@@ -71,6 +71,25 @@ class SettingsRestoreTest {
     }
 
     @Test
+    void givesAClusterItsOfflineThreshold() {
+        config.put("cluster.offline_threshold", "30");
+
+        assertThat(StepFixture.rows(plan())).containsExactly("/1.0 cluster.offline_threshold");
+    }
+
+    @Test
+    void givesAStandaloneIncusNoOfflineThreshold() {
+        config.put("cluster.offline_threshold", "30");
+        scene.standalone();
+
+        var plan = plan();
+
+        assertThat(StepFixture.rows(plan)).isEmpty();
+        assertThat(StepFixture.remarks(plan))
+                .contains("only in a cluster: cluster.offline_threshold");
+    }
+
+    @Test
     void showsNoSecretAndNeverSetsAMaskedOne() {
         config.putAll(Map.of("logging.a.target.password", "hunter2", "loki.auth.password", "true"));
 
