@@ -87,7 +87,7 @@ class RestoreIT {
         assertThat(site.restore(4, "--instance web --yes"))
                 .contains("existing volume files", "--acknowledge");
         assertThat(site.restore(1, "--yes --acknowledge"))
-                .contains("Restored: web.", "Not restored: files.");
+                .contains("were restored: web.", "Not restored: files.");
         assertThat(site.client("config get web volatile.last_state.power")).isNotEqualTo("RUNNING");
         assertThat(site.client("start web\nexec web -- cat /files/a")).isEqualTo("newer");
     }

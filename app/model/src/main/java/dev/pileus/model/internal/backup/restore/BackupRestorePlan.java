@@ -217,7 +217,8 @@ public record BackupRestorePlan(
                     Remark.caution(
                             "restore.omitted.partly",
                             restored.isEmpty() ? Phrase.of("restore.omitted.definitions") : names,
-                            omittedNames()));
+                            omittedNames(),
+                            String.join(", ", findings.backups())));
         } else if (!omitted.isEmpty()) {
             told.add(Remark.caution("restore.omitted.result", omittedNames()));
         }

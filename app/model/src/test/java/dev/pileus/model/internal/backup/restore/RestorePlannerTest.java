@@ -195,11 +195,12 @@ class RestorePlannerTest {
                         Optional.of(new ResultReport(List.of(unread), List.of(), List.of())));
 
         assertThat(RunResult.of(confirmed).isPartial()).isTrue();
-        assertThat(texts(confirmed.remarks())).contains("Restored: data. Not restored: web.");
+        assertThat(texts(confirmed.remarks()))
+                .contains("From backup", "were restored: data. Not restored: web.");
         assertThat(RunResult.of(unconfirmed).isPartial()).isFalse();
         assertThat(texts(unconfirmed.remarks()))
                 .contains("data was not read.", "Not restored: web.")
-                .doesNotContain("Restored");
+                .doesNotContain("Restored", "were restored");
     }
 
     @Test
