@@ -18,7 +18,7 @@ final class BriefingText {
 
     static List<String> lines(Briefing briefing, Messages messages, boolean withGrounds) {
         var texts = new ArrayList<String>();
-        for (var line : briefing.lines()) {
+        for (var line : briefing.linesBelow()) {
             texts.add(remark(line.remark(), messages));
             if (withGrounds) {
                 line.grounds()

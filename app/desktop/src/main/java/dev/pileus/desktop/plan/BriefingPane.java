@@ -81,7 +81,7 @@ public final class BriefingPane {
                     Widgets.styled(
                             texts(briefing.head()), "briefing-head", briefing.tone().styleClass()));
         }
-        var lines = briefing.lines();
+        var lines = briefing.linesBelow();
         lines.stream().limit(MOST_LINES).map(this::row).forEach(nodes::add);
         if (lines.size() > MOST_LINES) {
             nodes.add(

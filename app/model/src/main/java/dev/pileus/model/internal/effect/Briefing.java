@@ -104,6 +104,19 @@ public record Briefing(
         return worst().filter(kind -> kind != Effect.Kind.NOTE).isPresent();
     }
 
+    /// Returns the lines to show below the headline. A first danger that is all of the headline is
+    /// not repeated, if a further danger follows.
+    public List<Line> linesBelow() {
+        if (lines.size() < 2 || lines.get(1).remark().tone() != Tone.DANGER) {
+            return lines;
+        }
+        var first = lines.getFirst().remark().headline();
+        boolean repeats =
+                lines.getFirst().equals(Line.of(new Remark(Tone.DANGER, first)))
+                        && headline.equals(new Phrase.Joined(" ", List.of(first)));
+        return repeats ? lines.subList(1, lines.size()) : lines;
+    }
+
     public Remark head() {
         return new Remark(tone, headline, detail);
     }

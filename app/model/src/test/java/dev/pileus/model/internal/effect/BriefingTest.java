@@ -37,6 +37,17 @@ class BriefingTest {
     }
 
     @Test
+    void doesNotRepeatItsHeadlineBeforeTheReasons() {
+        var verdict = new Remark(Tone.DANGER, Phrase.verbatim("It will be incomplete."));
+        var reason = new Remark(Tone.DANGER, Phrase.verbatim("Cannot reach m2."));
+
+        var briefing = Briefing.of(List.of(), List.of(verdict, reason), ENGLISH);
+
+        assertThat(ENGLISH.text(briefing.headline())).isEqualTo("It will be incomplete.");
+        assertThat(briefing.linesBelow()).containsExactly(Briefing.Line.of(reason));
+    }
+
+    @Test
     void foldsOnlyNotesAndTheWarningsThatAnEffectStandsFor() {
         var claimed = remark(Tone.CAUTION, "a will restart.");
         var note = remark(Tone.NEUTRAL, "By the way.");
