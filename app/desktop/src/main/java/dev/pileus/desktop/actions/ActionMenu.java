@@ -4,6 +4,7 @@ import dev.pileus.desktop.base.Workstation;
 import dev.pileus.desktop.theme.Icons;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Messages;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ public final class ActionMenu {
                     Action.Section.MORE,
                     "actions.more");
 
+    /// In bytes, so that the wider characters of Japanese count more.
     private static final int LONG_REASON = 50;
 
     private ActionMenu() {}
@@ -90,7 +92,9 @@ public final class ActionMenu {
 
     /// Returns the first sentence of a long reason, since a menu is as wide as its longest item.
     private static String brief(String reason) {
-        return reason.length() <= LONG_REASON ? reason : reason.split("(?<=\\.) |(?<=。)", 2)[0];
+        return reason.getBytes(StandardCharsets.UTF_8).length <= LONG_REASON
+                ? reason
+                : reason.split("(?<=\\.) |(?<=。)", 2)[0];
     }
 
     /// A menu accelerator that is displayed but never matches: a real one would also fire while the
