@@ -55,6 +55,7 @@ public final class EventNames {
                     "instance-snapshot",
                     "operation",
                     "storage-volume",
+                    "storage-volume-backup",
                     "storage-volume-snapshot",
                     "warning");
 
