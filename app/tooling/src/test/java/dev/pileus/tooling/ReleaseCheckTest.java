@@ -34,6 +34,8 @@ class ReleaseCheckTest {
             git add . && git commit -qm first
             """;
 
+    private static final String CHANGE_CODE = "touch Code.java; git add .; git commit -qm second";
+
     @TempDir private Path root;
 
     @BeforeEach
@@ -60,12 +62,25 @@ class ReleaseCheckTest {
         assertThat(check("", "").exitCode()).isZero();
         assertThat(takeCalls()).isEmpty();
 
-        shell("git commit -q --allow-empty -m second", "bash", "").output();
+        shell(CHANGE_CODE, "bash", "").output();
         var next = check("--status", "");
 
         assertThat(next.exitCode()).isEqualTo(1);
         assertThat(next.output()).contains("default  not run").doesNotContain("passed");
         assertThat(takeCalls()).isEmpty();
+    }
+
+    @Test
+    void keepsTheResultsWhenOnlyTheManualChanges() {
+        check("", "");
+        var manual = "mkdir -p app/docs/en; touch README.md app/docs/en/map.md app/docs/en/map.png";
+        shell(manual + "; git add .; git commit -qm second", "bash", "").output();
+
+        assertThat(check("--status", "").output()).contains("Every part has passed.");
+
+        shell("touch app/docs/script; git add .; git commit -qm third", "bash", "").output();
+
+        assertThat(check("--status", "").output()).doesNotContain("passed");
     }
 
     @Test
@@ -119,8 +134,7 @@ class ReleaseCheckTest {
         Files.delete(root.resolve("edited"));
 
         assertThat(check("--status", "").output()).contains("host     unfinished");
-        assertThat(check("host", "git commit -q --allow-empty -m second").errors())
-                .contains("has left commit");
+        assertThat(check("host", CHANGE_CODE).errors()).contains("has left commit");
     }
 
     private List<String> takeCalls() throws IOException {
