@@ -68,6 +68,8 @@ public final class RestoreNamesakes {
     /// Returns a caution if an unfinished restore has filled the volume from another archive.
     Optional<Remark> fromOtherArchive(BackupItem volume, ImportTarget target) {
         return Optional.ofNullable(survey.earlier().get(ApiObject.of(volume.kind(), target)))
+                // The entry of a mere attempt matches any later volume of that name.
+                .filter(RestoreJournal.Entry::done)
                 .filter(entry -> !entry.archive().equals(volume.sha256()))
                 .map(_ -> Remark.caution(OTHER_ARCHIVE, target.key().title()));
     }

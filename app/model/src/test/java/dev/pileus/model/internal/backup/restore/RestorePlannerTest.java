@@ -161,6 +161,9 @@ class RestorePlannerTest {
                 object, new RestoreJournal.Entry(1, object, "another archive", true, ""));
         assertThat(omitted()).contains("data: The name is taken");
         assertThat(texts(plan().cautions())).contains("filled data from another backup");
+        backup.earlier.put(
+                object, new RestoreJournal.Entry(1, object, "another archive", false, ""));
+        assertThat(texts(plan().cautions())).doesNotContain("from another backup");
         backup.earlier.put(object, new RestoreJournal.Entry(1, object, "data", true, ""));
         assertThat(targets()).extracting(ImportTarget::name).containsExactly("db");
         assertThat(plan().acknowledgement()).isEmpty();
