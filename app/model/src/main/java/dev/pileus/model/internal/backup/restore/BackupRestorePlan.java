@@ -211,6 +211,8 @@ public record BackupRestorePlan(
         // The runner reports an unconfirmed result only of a plan that is done.
         var doubts = report.filter(found -> !found.isAsPlanned() && !isWhole());
         var told = new ArrayList<>(doubts.map(ResultReport::remarks).orElse(outcome.remarks()));
+        // Beside a message of success, the result would count as done in part.
+        doubts.ifPresent(_ -> told.removeIf(remark -> remark.tone() == Tone.OK));
         if (!omitted.isEmpty() && outcome.isDone() && doubts.isEmpty()) {
             var names = RestoreDraft.some(restored.stream().map(ApiObject::title).toList());
             told.addFirst(
@@ -223,7 +225,7 @@ public record BackupRestorePlan(
             told.add(Remark.caution("restore.omitted.result", omittedNames()));
         }
         if (outcome.isDone()) {
-            told.addAll(findings.whole() ? told.size() : 0, findings.cautions());
+            told.addAll(findings.whole() || doubts.isPresent() ? told.size() : 0, findings.cautions());
         }
         return new Outcome(outcome.isDone() && isWhole(), told, outcome.states(), Optional.empty());
     }

@@ -192,10 +192,9 @@ class RestorePlannerTest {
         var confirmed =
                 plan.conclude(
                         steps, Optional.of(new ResultReport(List.of(), List.of(), List.of())));
+        var findings = List.of(unread, ResultFinding.holds(Phrase.verbatim("logs exists.")));
         var unconfirmed =
-                plan.conclude(
-                        steps,
-                        Optional.of(new ResultReport(List.of(unread), List.of(), List.of())));
+                plan.conclude(steps, Optional.of(new ResultReport(findings, List.of(), List.of())));
 
         assertThat(RunResult.of(confirmed).isPartial()).isTrue();
         assertThat(texts(confirmed.remarks()))
