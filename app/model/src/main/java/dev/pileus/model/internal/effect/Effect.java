@@ -22,7 +22,7 @@ public record Effect(
         List<Remark> grounds,
         Optional<Remedy> remedy) {
 
-    static final Comparator<Tone> WORST_TONE_FIRST =
+    public static final Comparator<Tone> WORST_TONE_FIRST =
             Comparator.comparingInt(
                     List.of(Tone.DANGER, Tone.CAUTION, Tone.ACCENT, Tone.NEUTRAL, Tone.OK)
                             ::indexOf);

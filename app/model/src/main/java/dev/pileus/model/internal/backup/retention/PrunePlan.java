@@ -131,7 +131,7 @@ public record PrunePlan(Retention retention, List<RetentionDecision> shown, bool
                         .forEach(PlanRuns.readBack(permit)::expect);
             } else {
                 // A notice shows only the first remark.
-                remarks.sort(Comparator.comparing(remark -> remark.tone() == Tone.OK));
+                remarks.sort(Comparator.comparing(Remark::tone, Effect.WORST_TONE_FIRST));
             }
             return new Outcome(Retention.succeeded(remarks), remarks, Map.of(), Optional.empty());
         } catch (FailedException e) {

@@ -14,6 +14,7 @@ import dev.pileus.model.internal.backup.store.BackupListing;
 import dev.pileus.model.internal.backup.worth.BackupWorth;
 import dev.pileus.model.internal.backup.worth.ProofResult.Verdict;
 import dev.pileus.model.internal.backup.worth.ProofResults;
+import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -135,6 +136,7 @@ class GoodCopiesTest {
         assertThat(outcome.remarks())
                 .map(remark -> ArchiveFixture.ENGLISH.text(remark.headline()))
                 .contains("These backups keep more than the plan has shown: " + old.id() + ".");
+        assertThat(outcome.remarks()).map(Remark::tone).startsWith(Tone.DANGER, Tone.CAUTION);
         assertThat(old.store().names()).contains(old.name());
     }
 
