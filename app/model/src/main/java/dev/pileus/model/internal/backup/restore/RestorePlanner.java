@@ -118,6 +118,7 @@ public final class RestorePlanner {
                     .addAll();
             settings.ifPresent(one -> one.addSteps(scope, target, mapping, planned, draft));
             addDoubts(scope, request.selection(), draft);
+            addDamage(fidelity.findings().backups(), draft);
             fidelity.notes().forEach(draft::add);
         }
         var image = target.image();
@@ -201,6 +202,17 @@ public final class RestorePlanner {
                 withProjects.projects());
     }
 
+    /// Names the damaged backup unless the plan's title names it alone, since the damage would be
+    /// blamed on the backups in the title.
+    private void addDamage(List<String> inTitle, RestoreDraft draft) {
+        for (var problem : backup.problems()) {
+            draft.add(
+                    inTitle.equals(List.of(backup.id()))
+                            ? new Remark(Tone.CAUTION, problem)
+                            : Remark.caution("restore.choice.unsound", backup.id(), problem));
+        }
+    }
+
     private void addDoubts(RestoreScope scope, RestoreSelection selection, RestoreDraft draft) {
         for (var omission : scope.omissions()) {
             if (omission.reason().isFault()) {
@@ -211,7 +223,6 @@ public final class RestorePlanner {
                 draft.add(omission.remark());
             }
         }
-        backup.problems().forEach(problem -> draft.add(new Remark(Tone.CAUTION, problem)));
         var taken = scope.manifest().scope();
         if (!selection.isSingle() && !selection.isWithin(taken)) {
             draft.add(

@@ -19,6 +19,7 @@ import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.InstantSource;
@@ -42,21 +43,23 @@ class RestoreFidelityTest {
         backup.omissions.add(new BackupOmission(Reason.FAILED, "default/db", ""));
         backup.write(folder.resolve("20200102T000000Z-incomplete"));
 
-        var plan =
-                backup.plan(
-                        BackupChoice.of(
-                                BackupLocation.of(folder),
-                                folder,
-                                selection,
-                                InstantSource.system()),
-                        image(),
-                        selection,
-                        RestoreMapping.NONE);
+        var plan = planFrom(folder);
 
         assertThat(plan.isWhole()).isTrue();
         assertThat(cautions(plan))
                 .containsPattern("From backup 20200101T000000Z.*: default/db\\.")
                 .containsPattern("From backup 20200102T000000Z.*: default/web\\.");
+    }
+
+    @Test
+    void blamesDamageOnTheBackupThatHasIt(@TempDir Path folder) throws IOException {
+        backup.add(WEB).write(folder.resolve("20200101T000000Z"));
+        Files.delete(backup.write(folder.resolve("20200102T000000Z")).resolve("web"));
+
+        var plan = planFrom(folder);
+
+        assertThat(plan.findings().backups()).containsExactly("20200101T000000Z");
+        assertThat(cautions(plan)).containsPattern("Backup 20200102T000000Z .* is not whole");
     }
 
     @Test
@@ -200,6 +203,13 @@ class RestoreFidelityTest {
                         Map.of(),
                         List.of(),
                         List.of(new Project("default", "", Map.of(), List.of()))));
+    }
+
+    private BackupRestorePlan planFrom(Path folder) {
+        var choice =
+                BackupChoice.of(
+                        BackupLocation.of(folder), folder, selection, InstantSource.system());
+        return backup.plan(choice, image(), selection, RestoreMapping.NONE);
     }
 
     private static String cautions(BackupRestorePlan plan) {
