@@ -83,7 +83,9 @@ public record BackupPreview(
                         messages.text("backup.plan.size"),
                         ""),
                 survey.candidates().stream().map(one -> row(one, messages)).toList(),
-                survey.candidates().isEmpty() ? messages.text("backup.plan.nothing") : "",
+                survey.candidates().isEmpty() && obstacles.isEmpty()
+                        ? messages.text("backup.plan.nothing")
+                        : "",
                 after,
                 Stream.concat(obstacles.stream(), cautions().stream()).distinct().toList(),
                 "",
