@@ -225,7 +225,8 @@ public record BackupRestorePlan(
             told.add(Remark.caution("restore.omitted.result", omittedNames()));
         }
         if (outcome.isDone()) {
-            told.addAll(findings.whole() || doubts.isPresent() ? told.size() : 0, findings.cautions());
+            told.addAll(
+                    findings.whole() || doubts.isPresent() ? told.size() : 0, findings.cautions());
         }
         return new Outcome(outcome.isDone() && isWhole(), told, outcome.states(), Optional.empty());
     }

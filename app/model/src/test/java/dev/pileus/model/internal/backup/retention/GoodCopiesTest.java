@@ -136,7 +136,7 @@ class GoodCopiesTest {
         assertThat(outcome.remarks())
                 .map(remark -> ArchiveFixture.ENGLISH.text(remark.headline()))
                 .contains("These backups keep more than the plan has shown: " + old.id() + ".");
-        assertThat(outcome.remarks()).map(Remark::tone).startsWith(Tone.DANGER, Tone.CAUTION);
+        assertThat(outcome.remarks()).map(Remark::tone).startsWith(Tone.DANGER).endsWith(Tone.OK);
         assertThat(old.store().names()).contains(old.name());
     }
 
