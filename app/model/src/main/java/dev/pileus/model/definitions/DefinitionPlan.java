@@ -1,5 +1,6 @@
 package dev.pileus.model.definitions;
 
+import dev.pileus.api.Flags;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
@@ -87,7 +88,14 @@ public record DefinitionPlan(
 
     @Override
     public List<Object> arguments() {
-        return List.of(wanted.name(), silent.size());
+        return List.of(wanted.name(), silent.size(), wanted.type(), lacksNat() ? 1 : 0);
+    }
+
+    /// Returns whether it is a bridge with a given subnet, for which servers leave NAT off.
+    private boolean lacksNat() {
+        return wanted.type().equals("bridge")
+                && wanted.config().getOrDefault("ipv4.address", "").contains("/")
+                && !Flags.isOn(wanted.config().getOrDefault("ipv4.nat", ""));
     }
 
     @Override
