@@ -14,6 +14,7 @@ import dev.pileus.model.text.Phrase;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -57,6 +58,14 @@ public final class ManagedNetworkKind extends EntityKind<Entity.Network, Network
     @Override
     public ConfigUpdate fromFields(SharedConfig fields) {
         return fields.asConfigUpdate();
+    }
+
+    @Override
+    public KindReview review(
+            Entity.Network subject, Optional<ConfigUpdate> after, ClusterImage image) {
+        var clash =
+                after.flatMap(update -> BridgeSubnets.clashOfEdit(subject, update.config(), image));
+        return new KindReview(clash.stream().toList(), List.of(), List.of());
     }
 
     /// Returns the instances on this network, and on those that have it as their uplink or parent.

@@ -9,6 +9,7 @@ import dev.pileus.model.internal.members.HostServicePlan;
 import dev.pileus.model.internal.members.MemberMaintenance;
 import dev.pileus.model.internal.members.RemovalPlan;
 import dev.pileus.model.internal.planning.RefusedPlan;
+import dev.pileus.model.internal.resource.BridgeSubnets;
 import dev.pileus.model.internal.resource.EditableInstance;
 import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.plan.StockCommands;
@@ -20,6 +21,7 @@ import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.text.Remark;
 import java.util.Optional;
 
 /// Adds to a released request's draft what its released plan class cannot show.
@@ -32,7 +34,11 @@ public final class Drafts {
             ClusterImage image,
             PlanningContext context) {
         var draft = isReviewed ? typed(request, image, context) : request.draft(image, context);
-        var refusal = new KnownRefusals(image).of(request, draft).findFirst();
+        var refusal =
+                new KnownRefusals(image)
+                        .of(request, draft)
+                        .findFirst()
+                        .or(() -> isReviewed ? subnetClash(request, image) : Optional.empty());
         if (refusal.isPresent() && draft.obstacles().isEmpty()) {
             return new RefusedPlan(draft, refusal.get(), true);
         }
@@ -66,6 +72,16 @@ public final class Drafts {
             case MemberRequest.Remove(var member) ->
                     RemovalPlan.of(image, member, context.volumes(), commands, context.ceph());
             default -> request.draft(image, context);
+        };
+    }
+
+    private static Optional<Remark> subnetClash(ChangeRequest request, ClusterImage image) {
+        return switch (request) {
+            case DefinitionChange.Define(var wanted) when !wanted.in(image).isCreated() ->
+                    BridgeSubnets.clashOfNew(wanted.type(), wanted.config(), image);
+            case ConfigChange.OfNetwork(var subject, var update, _) ->
+                    BridgeSubnets.clashOfEdit(subject, update.config(), image);
+            default -> Optional.empty();
         };
     }
 

@@ -10,6 +10,7 @@ import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.internal.backup.restore.RestoreDraft.Phase;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.planning.Footprint;
+import dev.pileus.model.internal.resource.BridgeSubnets;
 import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterDefinitions;
@@ -157,6 +158,9 @@ record InfrastructureSteps(
                     .anyMatch(keys -> keys.containsKey("bridge.external_interfaces"))) {
                 draft.add(Remark.caution("restore.network.interfaces", name));
             }
+            BridgeSubnets.clashOfNew(network.type(), wanted.config(), target.image())
+                    .map(clash -> Remark.caution("restore.network.members", name, clash.headline()))
+                    .ifPresent(draft::add);
             for (var other : planned.networks()) {
                 subnets(network)
                         .filter(own ->
