@@ -41,7 +41,9 @@ final class QuorumReader {
     /// console does reach a member.
     private static boolean isSeenToBeLost(ClusterImage image) {
         boolean reaches =
-                image.link() instanceof Link.Connected
+                (image.link() instanceof Link.Connected
+                                // The link counts as connected until a request has timed out.
+                                && !image.members().stream().allMatch(MemberImage::isSilent))
                         || image.members().stream()
                                 .anyMatch(one ->
                                         one.answers()

@@ -6,6 +6,7 @@ import dev.pileus.model.plan.Quorum.QuorumForecast;
 import dev.pileus.model.plan.Quorum.QuorumForecast.Leadership;
 import dev.pileus.model.plan.Quorum.State;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Reachability;
 import dev.pileus.model.store.Trouble;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +34,14 @@ class QuorumTest {
                 .forEach(i -> scene.status("Offline", "m" + i));
 
         assertThat(Quorum.of(scene.image())).isEqualTo(new Quorum(state, online, voters, survives));
+    }
+
+    @Test
+    void isUnknownIfThisComputerReachesNoMember() {
+        var unreached = Reachability.silent(Reachability.Probe.DIRECT, Optional.empty());
+        var scene = scene(Software.INCUS_6_0_4, 3).reach(unreached, "m1", "m2", "m3");
+
+        assertThat(Quorum.of(scene.image()).state()).isEqualTo(State.UNKNOWN);
     }
 
     @Test
