@@ -1,6 +1,7 @@
 package dev.pileus.desktop.figures;
 
 import dev.pileus.api.Instance;
+import dev.pileus.api.StatusCode;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.figures.Figure;
 import dev.pileus.model.figures.UsageSample;
@@ -81,12 +82,20 @@ final class UsageCharts {
                             ? "figures.measuring"
                             : "figures.unreported";
             if (!running && (ofMetrics || !member)) {
-                whyEmpty = member ? "figures.idle" : "figures.stopped";
+                whyEmpty = whyIdle(instances, member);
             }
             var drawn = member ? own : own.interrupted(marks);
             chart.show(drawn, capacity, marks, drawn.pauses(), whyEmpty);
         }
         Widgets.show(space.node(), !history.curves(List.of(Figure.DISK)).lines().isEmpty());
+    }
+
+    /// Returns the message key for instances of which none is known to run.
+    static String whyIdle(List<Instance> instances, boolean ofMember) {
+        if (!instances.stream().allMatch(instance -> instance.statusCode() == StatusCode.STOPPED)) {
+            return "figures.uncertain";
+        }
+        return ofMember ? "figures.idle" : "figures.stopped";
     }
 
     /// Draws an answer of Prometheus.
