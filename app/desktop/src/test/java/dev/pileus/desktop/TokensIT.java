@@ -55,12 +55,12 @@ class TokensIT {
             window.type("#token", "no token at all");
             window.awaitSaid("This is not a token");
             window.type("#token", withAddress(SILENT, issued).encode());
-            window.awaitSaid("m9 can join a cluster with it.");
+            window.awaitSaid("issued for m9 to join a cluster.");
             window.awaitSaid("presents the certificate of the token");
             window.awaitSaid("Nothing listens at " + SILENT);
             window.photograph("token-check-" + name);
             window.type("#token", cluster.issueTrustToken("laptop"));
-            window.awaitSaid("laptop can use it to become a trusted client.");
+            window.awaitSaid("issued for laptop to become a trusted client.");
             robot.push(KeyCode.ESCAPE);
 
             window.click("#nav-certificates");

@@ -103,7 +103,7 @@ final class TokenCheck extends FormWorkflow {
                     var end = expired ? ".expired" : "";
                     return new Form(messages, new Lifetime())
                             .verdict(
-                                    expired ? Tone.DANGER : Tone.OK,
+                                    expired ? Tone.DANGER : Tone.NEUTRAL,
                                     Phrase.of(
                                             "connect.check."
                                                     + read.purpose().name().toLowerCase(Locale.ROOT)
