@@ -5,7 +5,6 @@ import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
-import javafx.beans.value.ObservableBooleanValue;
 import javafx.geometry.Dimension2D;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.control.ScrollBar;
@@ -28,16 +27,14 @@ final class MapRoom {
     /// The selected card that is still to be scrolled into view, in the unscrolled stage.
     private Supplier<Optional<Rectangle2D>> wanted = Optional::empty;
 
-    /// Creates the room of a stage, which scrolls only while it is `fitted`.
-    MapRoom(Region stage, ObservableBooleanValue fitted) {
+    MapRoom(Region stage) {
         this.stage = stage;
         bar.setId("map-scroll");
         bar.setManaged(false);
         bar.setMax(0);
         bar.setUnitIncrement(4 * MARGIN);
         bar.blockIncrementProperty().bind(bar.maxProperty());
-        bar.visibleProperty()
-                .bind(bar.maxProperty().greaterThan(0).and(fitted).and(stage.visibleProperty()));
+        bar.visibleProperty().bind(bar.maxProperty().greaterThan(0).and(stage.visibleProperty()));
         bar.layoutXProperty().bind(stage.layoutXProperty());
         bar.layoutYProperty()
                 .bind(stage.layoutYProperty().add(stage.heightProperty()).subtract(BAR_HEIGHT / 2));
@@ -81,6 +78,13 @@ final class MapRoom {
         wanted = card;
         if (!stage.isHover()) {
             revealWanted();
+        }
+    }
+
+    /// Stops following the selected card, after the user has zoomed or panned beside the inspector.
+    void cancelReveal() {
+        if (bar.isVisible()) {
+            wanted = Optional::empty;
         }
     }
 

@@ -39,7 +39,7 @@ final class MapStage extends Region {
     private final Affine transform = new Affine();
     private final CardPool pool;
     private final BooleanProperty fitted = new SimpleBooleanProperty(true);
-    private final MapRoom room = new MapRoom(this, fitted);
+    private final MapRoom room = new MapRoom(this);
     private final ObjectProperty<List<InstanceKey>> listed = new SimpleObjectProperty<>(List.of());
     private MapLayout layout = MapLayout.EMPTY;
     private Camera camera = Camera.START;
@@ -79,7 +79,7 @@ final class MapStage extends Region {
         setClip(clip);
         widthProperty().subscribe(this::resized);
         heightProperty().subscribe(this::resized);
-        room.bar().valueProperty().subscribe((_, _) -> resized());
+        room.bar().valueProperty().subscribe(this::scrolled);
         sceneProperty().subscribe((_, _) -> pool.trim(List.of()));
     }
 
@@ -123,7 +123,9 @@ final class MapStage extends Region {
 
     private Camera unscrolledCamera() {
         var size = room.size().get();
-        return Camera.fit(layout, size.getWidth(), size.getHeight());
+        return fitted.get()
+                ? Camera.fit(layout, size.getWidth(), size.getHeight())
+                : camera.moved(room.bar().getValue(), 0);
     }
 
     MapRoom room() {
@@ -161,6 +163,7 @@ final class MapStage extends Region {
 
     void lookThrough(Camera newCamera) {
         fitted.set(false);
+        room.cancelReveal();
         camera = newCamera;
         applyCamera();
     }
@@ -280,6 +283,11 @@ final class MapStage extends Region {
             return -from;
         }
         return to > size ? Math.max(size - to, -from) : 0;
+    }
+
+    private void scrolled(Number from, Number to) {
+        camera = camera.moved(from.doubleValue() - to.doubleValue(), 0);
+        resized();
     }
 
     private void resized() {

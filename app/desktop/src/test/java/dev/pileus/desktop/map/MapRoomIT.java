@@ -89,6 +89,24 @@ class MapRoomIT {
     }
 
     @Test
+    void aZoomedMapScrollsToTheSelectedCardAndBack() {
+        Desktop.act(() -> ((MapStage) console.scene().lookup(".map-stage")).zoom(0.8));
+        console.robot().moveTo(console.middleOf("#search"));
+        var card = bounds("#card-node6");
+
+        Desktop.act(() -> console.shell().selection().select(new Entity.Member("node6")));
+        console.awaitSaid("Safe to reboot?");
+        console.photograph("room-zoomed");
+        assertThat(bounds(".map-stage").contains(card)).isFalse();
+        assertThat(bounds(".map-stage").contains(bounds("#card-node6"))).isTrue();
+        assertThat(console.shows("#map-scroll")).isTrue();
+
+        Desktop.act(() -> console.shell().selection().clear());
+        Desktop.settle();
+        assertThat(bounds("#card-node6").getMinX()).isCloseTo(card.getMinX(), within(0.01));
+    }
+
+    @Test
     void aDragPastTheSideAndFitReachTheCoveredCards() {
         select();
         console.awaitSaid("Safe to reboot?");
