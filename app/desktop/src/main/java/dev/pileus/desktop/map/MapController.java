@@ -289,9 +289,10 @@ public final class MapController {
     }
 
     private void showLanes(LaneMode mode) {
-
         raft.setVisible(mode == LaneMode.RAFT && past.isEmpty());
-        fit();
+        columns = 0;
+        refresh();
+        stage.resetZoom();
     }
 
     /// Returns the map's content for `--dump`, read from its JavaFX nodes.

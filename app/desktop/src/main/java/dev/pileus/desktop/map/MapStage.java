@@ -155,10 +155,15 @@ final class MapStage extends Region {
 
     /// Shows the whole map, and keeps doing so when the window or the map changes.
     void fit() {
-        fitted.set(true);
         room.uncover();
-        camera = fittedCamera();
-        applyCamera();
+        resetZoom();
+    }
+
+    /// Fits the map to its room, of which the inspector may cover a part.
+    void resetZoom() {
+        fitted.set(true);
+        resized();
+        room.revealSoon(this::selectedCard);
     }
 
     void lookThrough(Camera newCamera) {

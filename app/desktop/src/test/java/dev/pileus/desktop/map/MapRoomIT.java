@@ -128,6 +128,23 @@ class MapRoomIT {
     }
 
     @Test
+    void lanesHaveOneSizeWithAndWithoutTheInspector() {
+        var byDomain = bounds("#card-node6");
+        console.click("#byGroup");
+        var byGroup = bounds("#card-node6");
+        Desktop.act(() -> console.shell().selection().select(new Entity.Member("node6")));
+        console.awaitSaid("Safe to reboot?");
+
+        console.click("#byDomain");
+        console.photograph("room-lanes");
+        assertThat(bounds("#card-node6").getWidth()).isCloseTo(byDomain.getWidth(), within(0.01));
+        assertThat(bounds(".map-stage").contains(bounds("#card-node6"))).isTrue();
+
+        console.click("#byGroup");
+        assertThat(bounds("#card-node6").getWidth()).isCloseTo(byGroup.getWidth(), within(0.01));
+    }
+
+    @Test
     void theInspectorWaitsForTheEndOfADrag() {
         console.robot().moveTo(console.middleOf("#card-node3")).press(MouseButton.PRIMARY);
         select();
