@@ -113,6 +113,18 @@ final class CardFacts {
                 .collect(Collectors.toSet());
     }
 
+    /// Returns the instances that are not kept apart from their replicas.
+    Set<InstanceKey> breaking() {
+        return derived().breaking();
+    }
+
+    /// Returns the tooltip of a dot, with the rule that its instance breaks.
+    String hint(InstanceDot dot) {
+        return breaking().contains(dot.key())
+                ? texts.instance(dot) + " · " + messages.text("map.row.broken", rule(dot))
+                : texts.instance(dot);
+    }
+
     /// Describes the impact of all members of a lane failing together; empty if that is not known.
     String impact(MapLayout.Lane lane) {
         var members =
@@ -188,11 +200,6 @@ final class CardFacts {
 
     private Row row(CardContent card, InstanceDot dot, boolean ringed) {
         var instance = image.instance(dot.key());
-        var rule =
-                instance.stream()
-                        .flatMap(one -> derived().rules().rules(one).stream())
-                        .map(ApartRules.Rule::name)
-                        .collect(Collectors.joining(", "));
         var role = Role.STAYS;
         var note = instance.map(one -> note(one, dot)).orElse("");
         var move = moves.of(dot.key());
@@ -207,13 +214,22 @@ final class CardFacts {
                 dot,
                 role,
                 ringed && role != Role.ARRIVES,
-                rule.isEmpty() ? "" : messages.text("map.row.apart", rule),
+                rule(dot),
                 role != Role.ARRIVES && derived().breaking().contains(dot.key()),
                 note,
                 instance.filter(_ -> dot.isUp())
                         .map(this::memory)
                         .or(() -> outage.flatMap(map -> lastKnown(map, card, dot)))
                         .orElse(""));
+    }
+
+    private String rule(InstanceDot dot) {
+        var names =
+                image.instance(dot.key()).stream()
+                        .flatMap(instance -> derived().rules().rules(instance).stream())
+                        .map(ApartRules.Rule::name)
+                        .collect(Collectors.joining(", "));
+        return names.isEmpty() ? "" : messages.text("map.row.apart", names);
     }
 
     private Optional<String> lastKnown(OutageMap map, CardContent card, InstanceDot dot) {

@@ -1,6 +1,7 @@
 package dev.pileus.desktop.map;
 
 import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -40,6 +41,7 @@ final class InstanceDots extends Group {
     private List<InstanceDot> dots = List.of();
     private Set<InstanceKey> marked = Set.of();
     private Set<InstanceKey> ringed = Set.of();
+    private Set<InstanceKey> breaking = Set.of();
     private double shownWidth;
     private double shownHeight;
     private boolean namesWanted;
@@ -133,6 +135,15 @@ final class InstanceDots extends Group {
         }
     }
 
+    /// Marks the instances that are not kept apart in amber: their dots, or the count of a bar.
+    void markBreaking(Set<InstanceKey> instances) {
+        boolean concerned = !instances.equals(breaking) && (hasAny(instances) || hasAny(breaking));
+        breaking = instances;
+        if (concerned) {
+            repaint();
+        }
+    }
+
     /// Draws a ring around the dot of each given instance that is on this card.
     void ring(Set<InstanceKey> instances) {
         var here =
@@ -208,6 +219,13 @@ final class InstanceDots extends Group {
             double x = left + 0.5 + radius;
             double y =
                     (named ? i % nameRows() : Math.floorDiv(i, perRow())) * pitch() + 0.5 + radius;
+            var key = dots.get(i).key();
+            if (breaking.contains(key)) {
+                double side = 2 * radius + 4;
+                var frame = new Rectangle(x - side / 2, y - side / 2, side, side);
+                frame.getStyleClass().add("rule-broken");
+                shapes.add(frame);
+            }
             if (named) {
                 var name = new Text(left + NAME_LEFT, y + 4, label(dots.get(i)));
                 name.getStyleClass().add("instance-name");
@@ -219,7 +237,6 @@ final class InstanceDots extends Group {
                     .append(' ')
                     .append((float) y)
                     .append(outline);
-            var key = dots.get(i).key();
             if (marked.contains(key) || ringed.contains(key)) {
                 var ring = new Circle(x, y, radius + 2, Color.TRANSPARENT);
                 ring.getStyleClass().add("instance-ring");
@@ -257,7 +274,7 @@ final class InstanceDots extends Group {
             x += rectangle.getWidth();
         }
         var text = new Text(length + 8, BAR_HEIGHT, count);
-        text.setFill(colours.text());
+        text.setFill(hasAny(breaking) ? colours.mark(Tone.CAUTION) : colours.text());
         shapes.add(text);
         return shapes;
     }

@@ -273,7 +273,7 @@ final class MapGestures {
         var text =
                 stage.dotAt(scenePoint(event))
                         .filter(_ -> !stage.isListing())
-                        .map(texts::instance)
+                        .map(stage.facts()::hint)
                         .or(() -> stage.markAt(event.getX(), event.getY()).map(texts::accessible));
         if (text.isEmpty()) {
             hint.hide();

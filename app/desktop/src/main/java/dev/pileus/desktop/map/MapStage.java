@@ -132,6 +132,10 @@ final class MapStage extends Region {
         return room;
     }
 
+    CardFacts facts() {
+        return facts;
+    }
+
     MapLayout shown() {
         return layout;
     }
@@ -343,7 +347,7 @@ final class MapStage extends Region {
             }
             card.showEffect(failure.on(place.card()));
             card.select(selected.contains(member));
-            card.mark(marked);
+            card.mark(marked, facts);
             boolean inRows = card.isListing() && !facts.moves().isEmpty();
             card.showDifference(inRows ? PastMap.Marks.NONE : differing);
             card.lift(member.equals(lifted));

@@ -301,9 +301,12 @@ final class MemberCard extends Pane {
         return dots.at(point.getX() - LEFT, point.getY() - DOTS_TOP);
     }
 
-    /// Draws a ring around the dots of the selected instances.
-    void mark(Set<InstanceKey> instances) {
+    /// Marks the dots of the selected instances, and of those that are not kept apart.
+    void mark(Set<InstanceKey> instances, CardFacts facts) {
         dots.mark(instances);
+        if (dots.isVisible()) {
+            dots.markBreaking(facts.breaking());
+        }
     }
 
     @Override

@@ -201,6 +201,22 @@ class MapStatesIT {
     }
 
     @Test
+    void smallCardsMarkTheInstancesThatAreNotKeptApart() {
+        try (var window = new MapWindow()) {
+            window.show(PlacementSamples.of(12));
+            window.photograph("map-dots-broken");
+
+            assertThat(window.shows(".instance-row")).isFalse();
+            assertThat(FxThread.ask(() -> window.scene().getRoot().lookupAll(".rule-broken")))
+                    .hasSize(2);
+            var stage = FxThread.ask(() -> (MapStage) window.scene().lookup(".map-stage"));
+            var dot = new InstanceDot("default", "db-1", "Running", InstanceDot.Tone.RUNNING);
+            assertThat(FxThread.ask(() -> stage.facts().hint(dot)))
+                    .isEqualTo("db-1 · Running · apart: db, not kept apart");
+        }
+    }
+
+    @Test
     void theButtonsOfAnExpectedMemberTakeClicksBetweenOtherCards() {
         try (var window = new MapWindow()) {
             for (var title : List.of("Copy token", "Show steps", "Revoke")) {
