@@ -2,6 +2,8 @@ package dev.pileus.desktop.map;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
+import dev.pileus.api.Product;
+import dev.pileus.api.StatusCode;
 import dev.pileus.model.internal.outage.OutageMap;
 import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.internal.status.MemberStanding;
@@ -71,7 +73,7 @@ record CardContent(
     static CardContent of(MemberImage image, Collection<Instance> instances) {
         return of(
                 image,
-                dots(image, instances, true),
+                instances.stream().map(instance -> InstanceDot.of(instance, image.answers())),
                 false,
                 Presence.of(image, MemberStanding.of(image), true));
     }
@@ -137,9 +139,18 @@ record CardContent(
     }
 
     private static Stream<InstanceDot> dots(
-            MemberImage image, Collection<Instance> instances, boolean current) {
+            MemberImage member, Collection<Instance> instances, ClusterImage image) {
+        boolean known = image.isCurrent(UnreadPart.Part.INSTANCES) && member.answers();
         return instances.stream()
-                .map(instance -> InstanceDot.of(instance, current && image.answers()));
+                .map(instance -> InstanceDot.of(instance, known && !isUnreached(instance, image)));
+    }
+
+    /// Returns whether the status Error only says that the server has not reached the member, which
+    /// may still be listed as Online. Incus and LXD then leave out the instance's configuration;
+    /// Pileus has no other use for that status.
+    private static boolean isUnreached(Instance instance, ClusterImage image) {
+        return instance.statusCode() == StatusCode.ERROR
+                && (instance.config().isEmpty() || image.server().product() == Product.PILEUS);
     }
 
     /// Returns the card content for a member and its instances.
@@ -184,7 +195,7 @@ record CardContent(
                                                         member,
                                                         byMember.getOrDefault(
                                                                 member.name(), List.of()),
-                                                        image.isCurrent(UnreadPart.Part.INSTANCES)),
+                                                        image),
                                                 tight,
                                                 Presence.of(
                                                         member,

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
+import dev.pileus.api.StatusCode;
+import dev.pileus.model.plan.Guest;
+import dev.pileus.model.plan.Scene;
+import dev.pileus.model.plan.Software;
 import dev.pileus.model.store.MemberImage;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +58,21 @@ class CardContentTest {
         assertThat(silent.dots().getFirst().tone()).isEqualTo(InstanceDot.Tone.UNKNOWN);
         var online = card("{\"status\":\"Online\"}", instance("a", "Error", 112));
         assertThat(online.dots().getFirst().tone()).isEqualTo(InstanceDot.Tone.FAULTY);
+    }
+
+    @Test
+    void tellsAnInstanceThatTheServerHasNotReachedFromAFaultyOne() {
+        var bare = Guest.running("web").status(StatusCode.ERROR);
+        var configured = bare.with("volatile.uuid", "1");
+
+        assertThat(tone(Software.INCUS_NEWEST, bare)).isEqualTo(InstanceDot.Tone.UNKNOWN);
+        assertThat(tone(Software.INCUS_NEWEST, configured)).isEqualTo(InstanceDot.Tone.FAULTY);
+        assertThat(tone(Software.PILEUS, configured)).isEqualTo(InstanceDot.Tone.UNKNOWN);
+    }
+
+    private static InstanceDot.Tone tone(Software software, Guest guest) {
+        var cards = CardContent.allOf(Scene.of(software, "m1").add(guest).image());
+        return cards.values().iterator().next().dots().getFirst().tone();
     }
 
     private static CardContent card(String member, Instance... instances) {
