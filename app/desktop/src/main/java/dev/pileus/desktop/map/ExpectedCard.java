@@ -8,6 +8,8 @@ import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Messages;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.layout.FlowPane;
@@ -20,16 +22,24 @@ import javafx.scene.layout.VBox;
 final class ExpectedCard extends VBox {
     private final List<String> offered;
 
+    /// Creates the card of a server.
+    ///
+    /// @param own the servers that this window is joining, which never count as stalled
     ExpectedCard(
             ExpectedMember member,
             ClusterImage image,
+            List<ExpectedMember> own,
             CardTexts texts,
             Actions actions,
             Messages messages) {
         var entity = new Entity.ExpectedMember(member.name());
         var name = Widgets.label(member.name(), "member-name");
         var left = Widgets.label(texts.timeLeft(member), "member-address");
-        var state = Widgets.wrapped(texts.state(member, image), "expected-state");
+        var progress =
+                own.contains(member)
+                        ? messages.text("map.expected.joining")
+                        : texts.state(member, image);
+        var state = Widgets.wrapped(progress, "expected-state");
         var heading = Widgets.row(8, name, Widgets.gap(), left);
         var buttons = new FlowPane(10, 0);
         var offers = actions.offeredFor(entity);
@@ -46,6 +56,16 @@ final class ExpectedCard extends VBox {
         setMinSize(USE_PREF_SIZE, USE_PREF_SIZE);
         setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
         setAccessibleText(member.name() + ". " + state.getText() + ". " + left.getText());
+    }
+
+    /// Returns the servers that get a card. Those that this window is joining replace the entries
+    /// of their tokens, which tell no placement.
+    static List<ExpectedMember> members(ClusterImage image, List<ExpectedMember> own) {
+        var byName = new TreeMap<String, ExpectedMember>();
+        Stream.concat(ExpectedMember.of(image).stream(), own.stream())
+                .filter(server -> image.member(server.name()).isEmpty())
+                .forEach(server -> byName.put(server.name(), server));
+        return List.copyOf(byName.values());
     }
 
     /// Returns whether another node is a card with the same text and actions.

@@ -1,5 +1,6 @@
 package dev.pileus.desktop.map;
 
+import dev.pileus.model.join.ExpectedMember;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Tone;
@@ -58,6 +59,9 @@ public interface MapActions {
     /// Returns the progress of evacuations and restores by member name. Called for every update of
     /// the cluster state.
     Map<String, TrayProgress> underway();
+
+    /// Returns the servers that running plans of this window are joining, without their tokens.
+    List<ExpectedMember> joining();
 
     /// An area of the cluster map onto which a member or instance can be dropped.
     sealed interface DropTarget {

@@ -117,7 +117,9 @@ public final class MapController {
         this.stage =
                 new MapStage(
                         () -> new MemberCard(texts, colours).linking(this::canExplain, menu),
-                        member -> new ExpectedCard(member, shown, texts, menu, messages),
+                        member ->
+                                new ExpectedCard(
+                                        member, shown, actions.joining(), texts, menu, messages),
                         texts,
                         colours);
         this.tray = new MaintenanceTray(messages, () -> new TrayCard(texts, colours));
@@ -254,7 +256,7 @@ public final class MapController {
         cards.replaceAll((_, card) -> card.marking(failed));
         facts = new CardFacts(image, moves.orRunning(image), texts);
         impacts = FailureMarks.ofDomains(image);
-        expected = ExpectedMember.of(image);
+        expected = ExpectedCard.members(image, actions.joining());
         groupNames = image.groups().stream().map(group -> group.name()).toList();
         underway = actions.underway();
         boolean isAlone = image.isRead() && !image.cluster().enabled();

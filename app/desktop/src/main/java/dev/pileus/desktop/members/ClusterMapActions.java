@@ -9,6 +9,7 @@ import dev.pileus.desktop.map.MapActions.TrayProgress;
 import dev.pileus.desktop.members.join.JoinActions;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.model.internal.rights.Right;
+import dev.pileus.model.join.ExpectedMember;
 import dev.pileus.model.scriptlet.ScriptletSetup;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
@@ -78,6 +79,11 @@ public final class ClusterMapActions implements MapActions {
     @Override
     public Map<String, TrayProgress> underway() {
         return maintenance.underway();
+    }
+
+    @Override
+    public List<ExpectedMember> joining() {
+        return joins.joining();
     }
 
     @Override

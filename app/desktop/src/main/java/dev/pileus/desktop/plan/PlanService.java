@@ -229,6 +229,11 @@ public final class PlanService {
         return running.concerns(subject);
     }
 
+    /// Returns the changes that are running, oldest first.
+    public List<PlannedChange> runningChanges() {
+        return running.changes();
+    }
+
     /// Returns the outcome of the latest change to an entity; empty if there was none or it is
     /// still running.
     public Optional<Outcome> lastOutcome(Subject subject) {

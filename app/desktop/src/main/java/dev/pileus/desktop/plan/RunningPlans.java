@@ -1,5 +1,6 @@
 package dev.pileus.desktop.plan;
 
+import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.store.Subject;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,6 +34,10 @@ final class RunningPlans {
 
     boolean isEmpty() {
         return entries.isEmpty();
+    }
+
+    List<PlannedChange> changes() {
+        return entries.stream().map(entry -> entry.run().original()).toList();
     }
 
     /// Returns how many changes have been started so far.

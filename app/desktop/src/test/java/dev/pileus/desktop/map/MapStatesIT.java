@@ -14,6 +14,7 @@ import dev.pileus.desktop.theme.Theme;
 import dev.pileus.model.internal.state.JoinTimes;
 import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.internal.state.Restarts;
+import dev.pileus.model.join.ExpectedMember;
 import dev.pileus.model.join.JoinPlacement;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
@@ -239,6 +240,23 @@ class MapStatesIT {
             assertThat(window.asked()).containsExactly("Copy token", "Show steps", "Revoke");
             assertThat(window.bounds("#expected-node7").getWidth())
                     .isCloseTo(window.bounds("#card-node1").getWidth(), within(0.5));
+        }
+    }
+
+    @Test
+    void aServerThatThisWindowJoinsIsJoiningInItsLane() {
+        try (var window = new MapWindow()) {
+            var own = new ExpectedMember("node7", "rack-a", List.of("default"), Optional.empty());
+            Desktop.act(() -> window.actions.joining.add(own));
+
+            window.show(MapSamples.expecting("node7"));
+
+            window.photograph("map-joining");
+            assertThat(window.texts(".expected-state")).containsExactly("It is joining");
+            var stage = FxThread.ask(() -> (MapStage) window.scene().lookup(".map-stage"));
+            assertThat(FxThread.ask(() -> stage.shown().expected()))
+                    .extracting(MapLayout.ExpectedPlace::lane)
+                    .containsExactly("rack-a");
         }
     }
 

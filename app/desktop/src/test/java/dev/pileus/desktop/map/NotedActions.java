@@ -3,6 +3,7 @@ package dev.pileus.desktop.map;
 import dev.pileus.desktop.map.MapActions.DragForecast;
 import dev.pileus.desktop.map.MapActions.DropTarget;
 import dev.pileus.desktop.map.MapActions.TrayProgress;
+import dev.pileus.model.join.ExpectedMember;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Tone;
@@ -14,6 +15,7 @@ import java.util.Map;
 /// Only notes what the map asks for.
 public final class NotedActions implements MapActions {
     final Map<String, TrayProgress> underway = new HashMap<>();
+    final List<ExpectedMember> joining = new ArrayList<>();
     private final List<String> asked = new ArrayList<>();
 
     /// What was asked for, e.g. `select node3`; on the screen's thread.
@@ -81,5 +83,10 @@ public final class NotedActions implements MapActions {
     @Override
     public Map<String, TrayProgress> underway() {
         return underway;
+    }
+
+    @Override
+    public List<ExpectedMember> joining() {
+        return joining;
     }
 }

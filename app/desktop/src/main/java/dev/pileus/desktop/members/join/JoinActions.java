@@ -6,6 +6,7 @@ import dev.pileus.desktop.cluster.ClusterStatus;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.connections.Connector;
+import dev.pileus.model.internal.join.MembershipPlan;
 import dev.pileus.model.internal.join.check.ClusterChecks;
 import dev.pileus.model.internal.microcloud.MicroCloud;
 import dev.pileus.model.internal.rights.Right;
@@ -117,8 +118,28 @@ public final class JoinActions {
                 .orElse(ExpectedMember.DEFAULT);
     }
 
+    /// Returns the servers that running plans of this window are joining, each with its placement.
+    public List<ExpectedMember> joining() {
+        var joining = new ArrayList<ExpectedMember>();
+        for (var change : context.plans().runningChanges()) {
+            if (change instanceof MembershipPlan plan && plan.work().isPresent()) {
+                var intent = plan.work().get().intent();
+                var place = intent.records().placement();
+                joining.add(
+                        new ExpectedMember(
+                                intent.name(),
+                                place.failureDomain(),
+                                place.groups(),
+                                Optional.empty()));
+            }
+        }
+        return joining;
+    }
+
+    /// Returns an expected member, unless its token belongs to a running plan of this window.
     private Optional<ExpectedMember> expected(Subject entity) {
         return entity instanceof Entity.ExpectedMember(var name)
+                        && joining().stream().noneMatch(own -> own.name().equals(name))
                 ? ExpectedMember.of(context.image()).stream()
                         .filter(one -> one.name().equals(name))
                         .findFirst()
