@@ -96,13 +96,7 @@ class MembershipWizardsIT {
         assertThat(window.node("#plan-run").isDisabled()).isTrue();
         inspect(window, "join");
         window.click("#plan-acknowledgement");
-        window.dismissNotices();
-        window.click("#plan-run");
-        window.awaitSaid("It is joining");
-        assertThat(window.shows("#do-expected-revoke")).isFalse();
-        Desktop.photograph(window.scene(), "membership-joining");
-        window.awaitNotice("m4 has joined the cluster.");
-        window.dismissNotices();
+        run(window, "m4 has joined the cluster.");
         assertThat(cluster.clusterMember("m4").failureDomain()).isEqualTo("rack-b");
         assertThat(client(cluster, "network get uplink parent --target m4")).isEqualTo("eno2");
     }
