@@ -10,6 +10,8 @@ import dev.pileus.model.internal.backup.job.BackupStatus;
 import dev.pileus.model.internal.backup.proof.InstanceCoverage;
 import dev.pileus.model.internal.backup.proof.NewestCopy;
 import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.internal.outage.ClusterOutage;
+import dev.pileus.model.internal.state.OutageFacts;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -31,6 +33,7 @@ final class CopiesTable {
     private final PlainTable<InstanceCoverage> table;
     private final ClusterContext context;
     private final Label remedy;
+    private final Label unlisted;
     private final Label fault = Widgets.uncut("", "quiet-text");
     private final VBox root;
     private Optional<List<NewestCopy>> listed = Optional.empty();
@@ -56,9 +59,22 @@ final class CopiesTable {
         remedy = Widgets.uncut(messages.text("proof.capture.remedy"), "quiet-text");
         remedy.setGraphic(Widgets.dot(Tone.CAUTION));
         fault.setGraphic(Widgets.dot(Tone.DANGER));
-        root = Widgets.styled(new VBox(6, table.node(), remedy, fault), "backup-copies");
+        unlisted = Widgets.uncut(messages.text("proof.copies.unlisted"), "quiet-text");
+        unlisted.setGraphic(Widgets.dot(Tone.CAUTION));
+        root = Widgets.styled(new VBox(6, table.node(), unlisted, remedy, fault), "backup-copies");
         VBox.setVgrow(root, Priority.ALWAYS);
         shown.follow(context.cluster().image().map(ClusterImage::instances), _ -> showRows());
+        shown.follow(context.cluster().image().map(OutageFacts::of), _ -> showRows());
+        shown.follow(
+                context.cluster().image().map(this::knowsNoInstances),
+                unknown -> Widgets.show(unlisted, unknown));
+    }
+
+    /// Returns whether an outage hides the instances, and no recorded map names them.
+    private boolean knowsNoInstances(ClusterImage image) {
+        return image.instances().isEmpty()
+                && OutageFacts.of(image).recorded().isEmpty()
+                && ClusterOutage.isShownBy(image, context.connection());
     }
 
     Node node() {
@@ -86,7 +102,7 @@ final class CopiesTable {
                         .map(status -> status.inventory().copies().keySet())
                         .orElse(Set.of());
         var rows =
-                listed.map(copies -> InstanceCoverage.of(image.instances(), copies, recorded))
+                listed.map(copies -> InstanceCoverage.of(image, copies, recorded))
                         .orElse(List.of());
         table.show(rows);
         Widgets.show(root, !rows.isEmpty());

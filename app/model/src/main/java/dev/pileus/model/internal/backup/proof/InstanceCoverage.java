@@ -2,6 +2,8 @@ package dev.pileus.model.internal.backup.proof;
 
 import dev.pileus.api.Instance;
 import dev.pileus.model.change.internal.DataIdentity;
+import dev.pileus.model.internal.state.OutageFacts;
+import dev.pileus.model.store.ClusterImage;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -16,21 +18,49 @@ import java.util.Set;
 /// @param elsewhere whether it has no copy here, but one in another store
 public record InstanceCoverage(String label, Optional<NewestCopy> copy, boolean elsewhere) {
 
+    /// Returns the rows for a cluster. Takes the instances from the recorded map, by name only, if
+    /// an outage has kept them from being read.
+    public static List<InstanceCoverage> of(
+            ClusterImage image, List<NewestCopy> copies, Set<DataIdentity> recorded) {
+        return image.instances().isEmpty()
+                ? rows(lastKnown(OutageFacts.of(image)), copies, recorded)
+                : of(image.instances(), copies, recorded);
+    }
+
     /// Returns the instances without any backup, then the copies, then the instances whose backups
     /// are all in other stores. The copy of an earlier instance of the same name does not count.
     ///
     /// @param recorded what this computer knows to have a backup in any store
-    public static List<InstanceCoverage> of(
+    static List<InstanceCoverage> of(
             List<Instance> instances, List<NewestCopy> copies, Set<DataIdentity> recorded) {
+        var identities =
+                instances.stream()
+                        .filter(instance -> !instance.config().containsKey(ScratchProject.MARK))
+                        .map(DataIdentity::of)
+                        .toList();
+        return rows(identities, copies, recorded);
+    }
+
+    private static List<DataIdentity> lastKnown(OutageFacts outage) {
+        return outage.recorded().values().stream()
+                .flatMap(List::stream)
+                .filter(key -> !key.project().startsWith(ScratchProject.PREFIX))
+                .map(key -> key.project() + "/" + key.name())
+                .sorted()
+                .map(label -> new DataIdentity(DataIdentity.Kind.INSTANCE, label, ""))
+                .toList();
+    }
+
+    private static List<InstanceCoverage> rows(
+            List<DataIdentity> instances, List<NewestCopy> copies, Set<DataIdentity> recorded) {
         var held = withNames(copies.stream().map(copy -> copy.item().identity()).toList());
         var anywhere = withNames(recorded);
         var rows = new ArrayList<InstanceCoverage>();
         for (var copy : copies) {
             rows.add(new InstanceCoverage(copy.item().label(), Optional.of(copy), false));
         }
-        for (var instance : instances) {
-            var identity = DataIdentity.of(instance);
-            if (!held.contains(identity) && !instance.config().containsKey(ScratchProject.MARK)) {
+        for (var identity : instances) {
+            if (!held.contains(identity)) {
                 rows.add(
                         new InstanceCoverage(
                                 identity.name(), Optional.empty(), anywhere.contains(identity)));

@@ -6,6 +6,10 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
 import dev.pileus.model.internal.backup.retention.ArchiveFixture;
 import dev.pileus.model.internal.backup.store.BackupScope;
+import dev.pileus.model.internal.state.Observations;
+import dev.pileus.model.internal.state.OutageFacts;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +53,19 @@ class InstanceCoverageTest {
         assertThat(InstanceCoverage.of(List.of(bare), copyOf("db"), Set.of()))
                 .map(row -> row.copy().isPresent())
                 .containsExactly(true);
+    }
+
+    @Test
+    void listsTheInstancesOfTheRecordedMapWhileNoneCanBeRead() {
+        var onM1 = List.of(new InstanceKey("default", "web"), new InstanceKey("default", "db"));
+        var onM2 = List.of(new InstanceKey(ScratchProject.PREFIX + "1a2b", "db"));
+        var outage = new OutageFacts(List.of(), Map.of("m1", onM1, "m2", onM2));
+        var image = Observations.add(ClusterImage.nothing(), outage);
+
+        var rows = InstanceCoverage.of(image, copyOf("db"), Set.of());
+
+        assertThat(rows).map(InstanceCoverage::label).containsExactly("default/web", "default/db");
+        assertThat(rows).map(row -> row.copy().isPresent()).containsExactly(false, true);
     }
 
     private static List<NewestCopy> copyOf(String instance) {
