@@ -6,6 +6,7 @@ import dev.pileus.model.internal.backup.restore.BackupChoice;
 import dev.pileus.model.internal.backup.restore.RestoreSelection;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.Capture;
+import dev.pileus.model.internal.backup.store.ItemTitles;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -70,10 +71,10 @@ public record ItemArchive(StoredBackup backup, BackupItem item) {
     public List<Remark> cautions() {
         var cautions = new ArrayList<Remark>();
         if (item.capture().method() == Capture.Method.RUNNING) {
-            cautions.add(Remark.caution("extract.running", item.label()));
+            cautions.add(Remark.caution("extract.running", ItemTitles.of(item.label())));
         }
         if (backup.requireManifest().mayLackFiles(item)) {
-            cautions.add(Remark.caution("extract.mayLackFiles", item.label()));
+            cautions.add(Remark.caution("extract.mayLackFiles", ItemTitles.of(item.label())));
         }
         return cautions;
     }

@@ -7,6 +7,7 @@ import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupOmission;
+import dev.pileus.model.internal.backup.store.ItemTitles;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.planning.Identifying;
 import dev.pileus.model.internal.steps.StepContext;
@@ -133,7 +134,7 @@ public final class ProofPlan implements PlannedChange, Identifying {
                         .filter(one -> !used.contains(one))
                         .toList();
         if (!unused.isEmpty()) {
-            all.add(Remark.neutral("proof.note.untested", Phrase.firstOf(unused, NAMED, ", ")));
+            all.add(Remark.neutral("proof.note.untested", ItemTitles.of(unused, NAMED)));
         }
         return all;
     }

@@ -16,6 +16,7 @@ import dev.pileus.model.internal.backup.restore.TargetCheck;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupManifest;
 import dev.pileus.model.internal.backup.store.BackupOmission;
+import dev.pileus.model.internal.backup.store.ItemTitles;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.readiness.ReadinessCheck;
 import dev.pileus.model.store.ClusterDefinitions;
@@ -117,7 +118,8 @@ record TrialPlanner(
         imports.put(item, ArchiveImport.ofReplaced(backup.file(item), target, definition));
         imports.keySet().stream()
                 .filter(backup.manifest().orElseThrow()::mayLackFiles)
-                .forEach(one -> found.add(Remark.danger("proof.lacksFiles", one.label())));
+                .forEach(one ->
+                        found.add(Remark.danger("proof.lacksFiles", ItemTitles.of(one.label()))));
         var command =
                 request.command().isEmpty()
                         ? source.setting(ProofRequest.COMMAND_KEY).strip()

@@ -7,6 +7,7 @@ import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupOmission;
 import dev.pileus.model.internal.backup.store.BackupOmission.Reason;
 import dev.pileus.model.internal.backup.store.BackupScope;
+import dev.pileus.model.internal.backup.store.ItemTitles;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.text.Remark;
 import java.util.ArrayList;
@@ -164,7 +165,7 @@ final class NewestArchives {
                         remarks.add(
                                 Remark.caution(
                                         "restore.choice.together",
-                                        label,
+                                        ItemTitles.of(label),
                                         archive.backup().id(),
                                         newest.backup().id())));
         if (archive.item().kind() == BackupItem.Kind.INSTANCE) {
@@ -174,7 +175,9 @@ final class NewestArchives {
                     .forEach(one ->
                             remarks.add(
                                     Remark.caution(
-                                            "restore.choice.apart", label, one.item().label())));
+                                            "restore.choice.apart",
+                                            label,
+                                            ItemTitles.of(one.item().label()))));
         }
     }
 

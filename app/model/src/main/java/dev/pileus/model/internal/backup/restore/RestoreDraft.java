@@ -4,6 +4,7 @@ import dev.pileus.api.Profile;
 import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.internal.backup.store.BackupItem;
+import dev.pileus.model.internal.backup.store.ItemTitles;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.planning.Footprint;
 import dev.pileus.model.store.ClusterDefinitions;
@@ -61,6 +62,10 @@ final class RestoreDraft {
 
     static Phrase some(List<String> names) {
         return Phrase.firstOf(names, NAMED, ", ");
+    }
+
+    static Phrase someItems(List<String> labels) {
+        return ItemTitles.of(labels, NAMED);
     }
 
     void add(Phase phase, Step step) {

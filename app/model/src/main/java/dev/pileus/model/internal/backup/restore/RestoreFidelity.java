@@ -156,7 +156,7 @@ final class RestoreFidelity {
                         .toList();
         var all = new ArrayList<>(choice.testCautions(items));
         if (!doubtful.isEmpty()) {
-            all.add(Remark.caution("restore.differs.doubtful", RestoreDraft.some(doubtful)));
+            all.add(Remark.caution("restore.differs.doubtful", RestoreDraft.someItems(doubtful)));
         }
         var ids = source.ids(items.stream());
         if (!ids.equals(List.of(source.backup().id()))) {
@@ -184,7 +184,7 @@ final class RestoreFidelity {
                             "restore.choice.origin",
                             backup.id(),
                             new Phrase.FullMoment(backup.startedAt()),
-                            RestoreDraft.some(alike.stream().map(BackupItem::label).toList()));
+                            RestoreDraft.someItems(alike.stream().map(BackupItem::label).toList()));
                 })
                 .toList();
     }

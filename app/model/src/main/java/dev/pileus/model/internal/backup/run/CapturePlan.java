@@ -14,6 +14,7 @@ import dev.pileus.model.internal.backup.run.ScopeContents.Attachment;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.Capture;
 import dev.pileus.model.internal.backup.store.Capture.Method;
+import dev.pileus.model.internal.backup.store.ItemTitles;
 import dev.pileus.model.internal.state.ShutdownLimit;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
@@ -302,7 +303,7 @@ final class CapturePlan {
         } else if (!atomic) {
             method = Method.RUNNING;
         } else if (cramped.contains(one.label())) {
-            remarks.add(Remark.caution("backup.consistency.cramped", one.label()));
+            remarks.add(Remark.caution("backup.consistency.cramped", ItemTitles.of(one.label())));
             method = Method.RUNNING;
         } else {
             method = archives + dependentPools.size() == 1 ? Method.SNAPSHOT : Method.SEPARATE;

@@ -39,6 +39,8 @@ public record BackupItem(
         long unpackedBytes,
         @Nullable Instance instance,
         @Nullable StorageVolume volume) {
+    static final String VOLUME_TITLE = "backup.volume.title";
+
     /// What an archive holds.
     public enum Kind {
         @JsonProperty("instance")
@@ -128,11 +130,7 @@ public record BackupItem(
         return kind == Kind.INSTANCE
                 ? Phrase.verbatim(label(kind, project, pool, name, member))
                 : Phrase.of(
-                        "backup.volume.title",
-                        project + "/" + name,
-                        pool,
-                        member.isEmpty() ? 0 : 1,
-                        member);
+                        VOLUME_TITLE, project + "/" + name, pool, member.isEmpty() ? 0 : 1, member);
     }
 
     public static String label(Kind kind, String project, String pool, String name, String member) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -84,17 +85,22 @@ public record BackupOmission(Reason reason, String subject, String detail) {
     private static Remark remark(List<BackupOmission> alike) {
         var reason = alike.getFirst().reason();
         var subjects = alike.stream().map(BackupOmission::subject).distinct().toList();
-        var details =
-                alike.stream()
-                        .filter(one -> !one.detail().isEmpty())
-                        .map(one ->
-                                subjects.size() == 1
-                                        ? one.detail()
-                                        : one.subject() + ": " + one.detail())
-                        .toList();
+        var detailed = alike.stream().filter(omission -> !omission.detail().isEmpty()).toList();
+        var details = new ArrayList<Phrase>();
+        for (var omission : detailed.stream().limit(NAMED).toList()) {
+            var detail = Phrase.verbatim(omission.detail());
+            details.add(
+                    subjects.size() == 1
+                            ? detail
+                            : new Phrase.Joined(
+                                    ": ", List.of(ItemTitles.of(omission.subject()), detail)));
+        }
+        if (detailed.size() > NAMED) {
+            details.add(Phrase.more(detailed.size() - NAMED));
+        }
         return new Remark(
                 reason.isFault() ? Tone.DANGER : Tone.CAUTION,
-                Phrase.of(reason.key(), Phrase.firstOf(subjects, NAMED, ", ")),
-                Phrase.firstOf(details, NAMED, "\n"));
+                Phrase.of(reason.key(), ItemTitles.of(subjects, NAMED)),
+                details.isEmpty() ? Phrase.verbatim("") : new Phrase.Joined("\n", details));
     }
 }

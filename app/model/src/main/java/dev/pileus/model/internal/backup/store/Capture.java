@@ -91,7 +91,7 @@ public record Capture(Method method, long pauseMillis, boolean mayLackAttributes
                         .filter(item -> concerned.test(item.capture()))
                         .map(BackupItem::label)
                         .toList();
-        var headline = Phrase.of(key, Phrase.firstOf(labels, NAMED, ", "));
+        var headline = Phrase.of(key, ItemTitles.of(labels, NAMED));
         return labels.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Remark(Tone.CAUTION, headline, Phrase.of(remedy)));

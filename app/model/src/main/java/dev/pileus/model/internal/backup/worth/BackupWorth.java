@@ -4,6 +4,7 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupStore;
+import dev.pileus.model.internal.backup.store.ItemTitles;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.backup.worth.ProofResult.Tested;
 import dev.pileus.model.internal.backup.worth.ProofResult.Verdict;
@@ -153,10 +154,7 @@ public final class BackupWorth {
         }
         for (var alike : labelsByAdvice.entrySet()) {
             var headline =
-                    Phrase.of(
-                            "proof.caution",
-                            backup.id(),
-                            Phrase.firstOf(alike.getValue(), NAMED, ", "));
+                    Phrase.of("proof.caution", backup.id(), ItemTitles.of(alike.getValue(), NAMED));
             cautions.add(new Remark(Tone.CAUTION, headline, alike.getKey()));
         }
         unread.ifPresent(why ->

@@ -19,6 +19,7 @@ import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -73,7 +74,7 @@ class ProofPlanTest {
         omissions.add(new BackupOmission(Reason.DELETED, "default/web", ""));
 
         assertThat(planner(WEB).plan(WEB).findings())
-                .contains(Remark.danger("proof.lacksFiles", "default/web"));
+                .contains(Remark.danger("proof.lacksFiles", Phrase.verbatim("default/web")));
     }
 
     @Test

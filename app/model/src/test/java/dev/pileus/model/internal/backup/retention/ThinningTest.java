@@ -43,7 +43,8 @@ class ThinningTest {
         assertThat(BackupVerifier.verify(thinned, _ -> {})).isEmpty();
         assertThat(thinned.remarks())
                 .map(one -> ENGLISH.text(one.headline()))
-                .contains("Removed by retention: default/web, default/local/vol2, default/tmp.");
+                .contains(
+                        "Removed by retention: default/web, default/vol2 (pool local), default/tmp.");
         assertThat(folder).isDirectoryNotContaining("glob:**.{deleted,thinning}");
         assertThat(prune()).contains("Deleted no backup").doesNotContain("Thinned");
     }
