@@ -9,6 +9,7 @@ import dev.pileus.model.history.History.Occurrence;
 import dev.pileus.model.history.HistoryLine;
 import dev.pileus.model.history.HistorySubject;
 import dev.pileus.model.history.RecordedEntry;
+import dev.pileus.model.internal.history.UnnamedVolumes;
 import dev.pileus.model.internal.text.LoginTexts;
 import dev.pileus.model.status.States;
 import dev.pileus.model.text.Phrase;
@@ -113,7 +114,9 @@ final class HistoryTexts {
                     case OTHER -> action.startsWith("cluster-") ? "" : EventNames.name(subject);
                     default -> EventNames.name(subject);
                 };
-        return name.isEmpty() ? Optional.empty() : Optional.of(Phrase.verbatim(name));
+        return name.isEmpty()
+                ? Optional.empty()
+                : Optional.of(UnnamedVolumes.location(subject).orElse(Phrase.verbatim(name)));
     }
 
     private static Optional<Problem> problem(HistoryEntry entry) {

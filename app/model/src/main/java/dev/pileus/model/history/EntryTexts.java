@@ -9,6 +9,7 @@ import dev.pileus.model.history.RecordedEntry.Observed;
 import dev.pileus.model.history.RecordedEntry.Reported;
 import dev.pileus.model.history.RecordedEntry.StatusChange;
 import dev.pileus.model.history.RecordedEntry.ValueChange;
+import dev.pileus.model.internal.history.UnnamedVolumes;
 import dev.pileus.model.internal.history.WorkEntries;
 import dev.pileus.model.internal.text.LoginTexts;
 import dev.pileus.model.store.InstanceKey;
@@ -35,7 +36,10 @@ public final class EntryTexts {
         var name = name(entry.subject());
         return switch (entry.content()) {
             case Reported _ when WorkEntries.isWork(entry) -> WorkEntries.title(entry);
-            case Reported(var action) -> event(action, name);
+            case Reported(var action) ->
+                    event(
+                            action,
+                            UnnamedVolumes.location(entry.subject()).orElse(Phrase.verbatim(name)));
             case Observed(var type) -> difference(entry.subject(), type);
             case StatusChange(var _, var after, var _) ->
                     Phrase.of("activity.turned", name, Phrase.of("status.member." + code(after)));
@@ -138,7 +142,7 @@ public final class EntryTexts {
                                     .orElse("other");
                     default -> code(subject.kind());
                 };
-        return event(noun + "-" + verb, name(subject));
+        return event(noun + "-" + verb, Phrase.verbatim(name(subject)));
     }
 
     /// Returns the plural display name of a kind of entity, e.g. "Profiles".
@@ -230,7 +234,7 @@ public final class EntryTexts {
                         value(change.after()));
     }
 
-    private static Phrase event(String action, String name) {
+    private static Phrase event(String action, Phrase name) {
         if (EventNames.WHOLE.contains(action)) {
             return Phrase.of("history.event." + action, name);
         }
@@ -238,7 +242,7 @@ public final class EntryTexts {
         var noun = action.substring(0, Math.max(0, dash));
         var verb = action.substring(dash + 1);
         if (!EventNames.NOUNS.contains(noun) || !EventNames.VERBS.contains(verb)) {
-            return name.isEmpty()
+            return name.equals(Phrase.verbatim(""))
                     ? EventNames.action(action)
                     : Phrase.of("history.sentence", EventNames.action(action), name);
         }

@@ -68,6 +68,24 @@ class EventNamesTest {
                 .isEqualTo(name);
     }
 
+    /// The first name is what the history recorded of a direct export on Incus 7.
+    @ParameterizedTest
+    @CsvSource({
+        "default//backups/,Created volume backup in pool default",
+        "default/data/backups/b0,Created volume backup default/data/b0"
+    })
+    void namesThePoolIfAnEventNamesNoVolume(String name, String title) {
+        var entry =
+                RecordedEntry.of(
+                        Instant.EPOCH,
+                        Tone.NEUTRAL,
+                        new RecordedEntry.Reported("storage-volume-backup-created"),
+                        new HistorySubject(HistorySubject.Kind.VOLUME, "default", name));
+
+        assertThat(new Messages(Language.ENGLISH, Clock.systemUTC()).text(EntryTexts.title(entry)))
+                .isEqualTo(title);
+    }
+
     @Test
     void namesAnAddedDeviceAsOneChange() {
         var changes =
