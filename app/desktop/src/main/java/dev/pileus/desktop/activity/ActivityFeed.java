@@ -13,10 +13,11 @@ import dev.pileus.model.operations.OperationBoard;
 import dev.pileus.model.operations.RunningOperation;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 
 /// Keeps the activity pane in sync with a cluster's running operations and event history.
 public final class ActivityFeed {
@@ -106,25 +107,29 @@ public final class ActivityFeed {
         showEvents();
     }
 
-    /// Sets the history entries recorded before this connection was opened; they are listed below
-    /// the current events.
+    /// Sets the history entries recorded before this connection was opened.
     public void showEarlier(List<RecordedEntry> entries) {
         earlier = entries.stream().map(HistoryTexts::row).toList();
         showEvents();
     }
 
-    /// Inserts the console's own events by time, and keeps the others in their order of arrival.
     private void showEvents() {
-        var rows = new ArrayList<>(present);
-        int index = 0;
-        for (var entry : own) {
-            while (index < rows.size() && rows.get(index).at().isAfter(entry.at())) {
-                index++;
-            }
-            rows.add(index++, HistoryTexts.row(entry));
-        }
-        rows.addAll(earlier);
-        activity.events().setAll(rows);
+        activity.events()
+                .setAll(
+                        newestFirst(
+                                own.stream().map(HistoryTexts::row).toList(), present, earlier));
+    }
+
+    /// Merges events by time, and keeps the order of simultaneous ones. An earlier entry can be the
+    /// newest: that of a recording gap is dated at the gap's end.
+    static List<Activity.PastEvent> newestFirst(
+            List<Activity.PastEvent> own,
+            List<Activity.PastEvent> present,
+            List<Activity.PastEvent> earlier) {
+        return Stream.of(own, present, earlier)
+                .flatMap(List::stream)
+                .sorted(Comparator.comparing(Activity.PastEvent::at).reversed())
+                .toList();
     }
 
     private void show(List<RunningOperation> rows) {

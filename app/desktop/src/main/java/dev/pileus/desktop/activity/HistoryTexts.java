@@ -10,7 +10,7 @@ import dev.pileus.model.history.HistoryLine;
 import dev.pileus.model.history.HistorySubject;
 import dev.pileus.model.history.RecordedEntry;
 import dev.pileus.model.internal.history.UnnamedVolumes;
-import dev.pileus.model.internal.text.LoginTexts;
+import dev.pileus.model.internal.text.LinkTexts;
 import dev.pileus.model.status.States;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -80,7 +80,7 @@ final class HistoryTexts {
             case Occurrence.StatusChanged(var _, var _, var message) -> States.remark(message);
             case Occurrence.LeaderMoved(var before) -> Phrase.of("activity.led", before);
             case Occurrence.OperationFailed(var _, var error) -> Phrase.verbatim(error);
-            case Occurrence.ConnectionLost(var trouble) -> LoginTexts.orVerbatim(trouble.words());
+            case Occurrence.ConnectionLost(var trouble) -> LinkTexts.cause(trouble);
             case Occurrence.ConnectionBack() -> Phrase.verbatim("");
         };
     }

@@ -6,7 +6,7 @@ import dev.pileus.api.Warning;
 import dev.pileus.model.health.internal.CheckFinding;
 import dev.pileus.model.health.internal.CheckId;
 import dev.pileus.model.internal.state.IdentityView;
-import dev.pileus.model.internal.text.LoginTexts;
+import dev.pileus.model.internal.text.LinkTexts;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.store.ClusterImage;
@@ -69,7 +69,7 @@ final class CheckRun {
     boolean has(Part... parts) {
         if (image.link() instanceof Link.Interrupted(var trouble, var since)) {
             return couldNotCheck(
-                    Phrase.of("health.gap.link", since, LoginTexts.orVerbatim(trouble.words())));
+                    Phrase.of("health.gap.link", since, LinkTexts.cause(trouble.words())));
         }
         var doubts =
                 Stream.concat(Stream.of(Part.SERVER, Part.MEMBERS), Stream.of(parts))

@@ -11,6 +11,7 @@ import dev.pileus.model.history.RecordedEntry.StatusChange;
 import dev.pileus.model.history.RecordedEntry.ValueChange;
 import dev.pileus.model.internal.history.UnnamedVolumes;
 import dev.pileus.model.internal.history.WorkEntries;
+import dev.pileus.model.internal.text.LinkTexts;
 import dev.pileus.model.internal.text.LoginTexts;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
@@ -78,6 +79,10 @@ public final class EntryTexts {
     /// Returns all that an entry holds beyond its title, one line per change.
     public static List<Phrase> lines(RecordedEntry entry) {
         var lines = new ArrayList<>(parts(entry));
+        if (entry.content() instanceof LinkLoss(var error)
+                && !LinkTexts.cause(error).equals(LoginTexts.orVerbatim(error))) {
+            lines.add(Phrase.verbatim(error));
+        }
         if (entry.content() instanceof Gap gap) {
             for (var one : gap.differences()) {
                 var title = difference(one.subject(), one.type());
@@ -169,6 +174,7 @@ public final class EntryTexts {
             case Gap gap -> net(gap);
             case FailedOperation(var _, var _, var error) when error.isEmpty() ->
                     List.of(Phrase.of("history.withheld"));
+            case LinkLoss(var error) when !error.isEmpty() -> List.of(LinkTexts.cause(error));
             case StatusChange _, FailedOperation _, LinkLoss _ ->
                     message(entry).isEmpty()
                             ? List.of()
