@@ -7,6 +7,7 @@ import dev.pileus.model.health.internal.Assessment;
 import dev.pileus.model.health.internal.CheckFinding;
 import dev.pileus.model.health.internal.CheckFindingGroup;
 import dev.pileus.model.health.internal.CheckId;
+import dev.pileus.model.health.internal.GroupEvidence;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -131,8 +132,9 @@ final class FindingList {
     private void addRow(
             HealthRows rows, Kind kind, CheckFindingGroup group, Phrase note, boolean nested) {
         var remedy = group.first().remedy();
-        var texts =
-                Stream.of(group.headline(), group.evidence(), note).map(messages::text).toList();
+        var evidence =
+                report.map(known -> GroupEvidence.of(group, known)).orElseGet(group::evidence);
+        var texts = Stream.of(group.headline(), evidence, note).map(messages::text).toList();
         var subjects =
                 group.findings().stream()
                         .map(one -> one.subject() + " " + one.magnitude())

@@ -3,7 +3,9 @@ package dev.pileus.model.health;
 import static dev.pileus.model.health.HealthScene.said;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.api.StatusCode;
 import dev.pileus.model.health.internal.CheckId;
+import dev.pileus.model.health.internal.GroupEvidence;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Software;
 import dev.pileus.model.store.ClusterImage;
@@ -93,6 +95,31 @@ class HealthReportTest {
         assertThat(said(report.groups().getLast().evidence()))
                 .startsWith("c0, c1, c2, c3, c4, ")
                 .contains("995");
+    }
+
+    @Test
+    void saysThatACountLacksTheInstancesOfAnOfflineMember() {
+        Stream.of("a", "b", "c", "d")
+                .forEach(name ->
+                        cluster.scene.add(Guest.running(name).with("security.privileged", "true")));
+        assertThat(privilegedEvidence()).isEqualTo("a, b, c, d");
+
+        cluster.scene
+                .status("Offline", "m3")
+                .add(Guest.running("lost").on("m3").status(StatusCode.ERROR));
+
+        assertThat(privilegedEvidence())
+                .isEqualTo(
+                        "a, b, c, d. There may be more, since not everything could be checked: m3 does not answer.");
+    }
+
+    private String privilegedEvidence() {
+        var assessment = cluster.assessment(HealthScene.NOW);
+        return assessment.groups().stream()
+                .filter(group -> group.first().code().is(CheckCode.PRIVILEGED))
+                .map(group -> said(GroupEvidence.of(group, assessment)))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test
