@@ -2,9 +2,9 @@ package dev.pileus.desktop.map;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
-import dev.pileus.api.Product;
 import dev.pileus.api.StatusCode;
 import dev.pileus.model.internal.outage.OutageMap;
+import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.internal.status.MemberStanding;
 import dev.pileus.model.plan.Doubt;
@@ -146,11 +146,11 @@ record CardContent(
     }
 
     /// Returns whether the status Error only says that the server has not reached the member, which
-    /// may still be listed as Online. Incus and LXD then leave out the instance's configuration;
-    /// Pileus has no other use for that status.
+    /// may still be listed as Online. Incus and LXD then leave out the instance's configuration.
     private static boolean isUnreached(Instance instance, ClusterImage image) {
         return instance.statusCode() == StatusCode.ERROR
-                && (instance.config().isEmpty() || image.server().product() == Product.PILEUS);
+                && (instance.config().isEmpty()
+                        || !new InternalCapabilities(image.server()).reportsFaultyInstances());
     }
 
     /// Returns the card content for a member and its instances.

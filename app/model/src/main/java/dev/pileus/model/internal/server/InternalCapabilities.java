@@ -187,6 +187,11 @@ public record InternalCapabilities(Server server) {
                 && driver.matches("zfs|truenas|linstor|lvmcluster");
     }
 
+    /// Returns whether an instance's status Error can mean anything but an unreached member.
+    public boolean reportsFaultyInstances() {
+        return server.product() != Product.PILEUS;
+    }
+
     public boolean hasCsm() {
         return server.has("security_csm");
     }
