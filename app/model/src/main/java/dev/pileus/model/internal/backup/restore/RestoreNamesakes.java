@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 public final class RestoreNamesakes {
     private static final String ON_SILENT = "restore.item.onSilent";
     private static final String OTHER_ARCHIVE = "restore.item.otherArchive";
+    private static final String INTERRUPTED = "restore.item.otherInterrupted";
 
     private final TargetSurvey survey;
 
@@ -28,7 +29,7 @@ public final class RestoreNamesakes {
     /// Returns whether a remark is one of the cautions of this class.
     public static boolean isAdvice(Remark remark) {
         return remark.headline() instanceof Phrase.Keyed keyed
-                && Set.of(ON_SILENT, OTHER_ARCHIVE).contains(keyed.key());
+                && Set.of(ON_SILENT, OTHER_ARCHIVE, INTERRUPTED).contains(keyed.key());
     }
 
     /// Returns a caution for each silent member that has instances of these names.
@@ -65,12 +66,12 @@ public final class RestoreNamesakes {
                 .orElseThrow();
     }
 
-    /// Returns a caution if an unfinished restore has filled the volume from another archive.
+    /// Returns a caution if an unfinished restore has imported the volume from another archive. The
+    /// entry of an interrupted import also matches any later volume of that name.
     Optional<Remark> fromOtherArchive(BackupItem volume, ImportTarget target) {
         return Optional.ofNullable(survey.earlier().get(ApiObject.of(volume.kind(), target)))
-                // The entry of a mere attempt matches any later volume of that name.
-                .filter(RestoreJournal.Entry::done)
                 .filter(entry -> !entry.archive().equals(volume.sha256()))
-                .map(_ -> Remark.caution(OTHER_ARCHIVE, target.key().title()));
+                .map(entry -> entry.done() ? OTHER_ARCHIVE : INTERRUPTED)
+                .map(key -> Remark.caution(key, target.key().title()));
     }
 }

@@ -163,7 +163,9 @@ class RestorePlannerTest {
         assertThat(texts(plan().cautions())).contains("filled data from another backup");
         backup.earlier.put(
                 object, new RestoreJournal.Entry(1, object, "another archive", false, ""));
-        assertThat(texts(plan().cautions())).doesNotContain("from another backup");
+        assertThat(texts(plan().cautions()))
+                .contains("data was interrupted", "rename")
+                .doesNotContain("from another backup", "delete");
         backup.earlier.put(object, new RestoreJournal.Entry(1, object, "data", true, ""));
         assertThat(targets()).extracting(ImportTarget::name).containsExactly("db");
         assertThat(plan().acknowledgement()).isEmpty();
