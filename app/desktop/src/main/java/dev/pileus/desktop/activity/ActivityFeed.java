@@ -13,6 +13,7 @@ import dev.pileus.model.operations.OperationBoard;
 import dev.pileus.model.operations.RunningOperation;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
@@ -120,16 +121,25 @@ public final class ActivityFeed {
                                 own.stream().map(HistoryTexts::row).toList(), present, earlier));
     }
 
-    /// Merges events by time, and keeps the order of simultaneous ones. An earlier entry can be the
-    /// newest: that of a recording gap is dated at the gap's end.
+    /// Inserts own and earlier events by time; that of a recording gap is dated at the gap's end.
+    /// Keeps the present ones in their order of arrival, since they are dated by several clocks.
     static List<Activity.PastEvent> newestFirst(
             List<Activity.PastEvent> own,
             List<Activity.PastEvent> present,
             List<Activity.PastEvent> earlier) {
-        return Stream.of(own, present, earlier)
-                .flatMap(List::stream)
-                .sorted(Comparator.comparing(Activity.PastEvent::at).reversed())
-                .toList();
+        var inserted =
+                Stream.concat(own.stream(), earlier.stream())
+                        .sorted(Comparator.comparing(Activity.PastEvent::at).reversed())
+                        .toList();
+        var rows = new ArrayList<>(present);
+        int index = 0;
+        for (var event : inserted) {
+            while (index < rows.size() && rows.get(index).at().isAfter(event.at())) {
+                index++;
+            }
+            rows.add(index++, event);
+        }
+        return rows;
     }
 
     private void show(List<RunningOperation> rows) {

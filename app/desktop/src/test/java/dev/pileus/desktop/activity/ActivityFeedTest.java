@@ -39,6 +39,13 @@ class ActivityFeedTest {
         assertThat(rows).map(row -> row.at().getEpochSecond()).containsExactly(5L, 4L, 3L, 2L, 1L);
     }
 
+    @Test
+    void keepsTheLatestArrivalFirstIfAServersClockIsAhead() {
+        var rows = ActivityFeed.newestFirst(List.of(), List.of(present(2), present(9)), List.of());
+
+        assertThat(rows).map(row -> row.at().getEpochSecond()).containsExactly(2L, 9L);
+    }
+
     @ParameterizedTest
     @CsvSource({"ENGLISH,the database has no leader", "JAPANESE,データベースにリーダーがいません"})
     void saysInPlainWordsWhyTheConnectionWasLost(Language language, String cause) {
