@@ -40,15 +40,15 @@ final class QuorumReader {
     /// Returns whether the quorum is observably lost: too many voters are unreachable although the
     /// console does reach a member.
     private static boolean isSeenToBeLost(ClusterImage image) {
+        var probed =
+                image.members().stream()
+                        .filter(member -> member.reachability().probe() == Reachability.Probe.DIRECT)
+                        .toList();
+        // The link counts as connected until a request has timed out, so probes know better.
         boolean reaches =
-                (image.link() instanceof Link.Connected
-                                // The link counts as connected until a request has timed out.
-                                && !image.members().stream().allMatch(MemberImage::isSilent))
-                        || image.members().stream()
-                                .anyMatch(one ->
-                                        one.answers()
-                                                && one.reachability().probe()
-                                                        == Reachability.Probe.DIRECT);
+                probed.isEmpty()
+                        ? image.link() instanceof Link.Connected
+                        : probed.stream().anyMatch(MemberImage::answers);
         return reaches
                 && Doubt.aboutHeartbeats(image).isEmpty()
                 && VoterCount.of(image, Set.of()).quorum().state() == Quorum.State.LOST;

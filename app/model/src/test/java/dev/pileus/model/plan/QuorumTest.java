@@ -39,7 +39,10 @@ class QuorumTest {
     @Test
     void isUnknownIfThisComputerReachesNoMember() {
         var unreached = Reachability.silent(Reachability.Probe.DIRECT, Optional.empty());
-        var scene = scene(Software.INCUS_6_0_4, 3).reach(unreached, "m1", "m2", "m3");
+        var scene =
+                scene(Software.INCUS_6_0_4, 4)
+                        .reach(unreached, "m1", "m2", "m3")
+                        .reach(Reachability.UNPROBED, "m4");
 
         assertThat(Quorum.of(scene.image()).state()).isEqualTo(State.UNKNOWN);
     }
