@@ -4,10 +4,11 @@ import dev.pileus.base.internal.Subnet;
 import dev.pileus.client.HostAddress;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
-import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.store.Link;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,10 +45,10 @@ public final class BridgeSubnets {
         }
         for (var subnet : subnets(after)) {
             var covered =
-                    image.members().stream()
-                            .filter(member -> holds(List.of(subnet), member))
-                            .filter(member -> !holds(subnets(before), member))
-                            .map(MemberImage::name)
+                    addresses(image).entrySet().stream()
+                            .filter(server -> holds(List.of(subnet), server.getValue()))
+                            .filter(server -> !holds(subnets(before), server.getValue()))
+                            .map(Map.Entry::getKey)
                             .toList();
             if (!covered.isEmpty()) {
                 var names = Phrase.firstOf(covered, NAMED, ", ");
@@ -61,14 +62,24 @@ public final class BridgeSubnets {
         return Optional.empty();
     }
 
+    /// Returns the address of each member by name, or that at which a lone server is reached.
+    private static Map<String, String> addresses(ClusterImage image) {
+        var addresses = new LinkedHashMap<String, String>();
+        image.members().forEach(member -> addresses.put(member.name(), member.member().url()));
+        if (addresses.isEmpty() && image.link() instanceof Link.Connected(var endpoint, _)) {
+            addresses.put(image.server().environment().serverName(), endpoint);
+        }
+        return addresses;
+    }
+
     private static List<Subnet> subnets(Map<String, String> config) {
         return Stream.of("ipv4.address", "ipv6.address")
                 .flatMap(key -> Subnet.parsePadded(config.getOrDefault(key, "")).stream())
                 .toList();
     }
 
-    private static boolean holds(List<Subnet> subnets, MemberImage member) {
-        return HostAddress.tryParse(member.member().url())
+    private static boolean holds(List<Subnet> subnets, String url) {
+        return HostAddress.tryParse(url)
                 .flatMap(HostAddress::ip)
                 .filter(address -> subnets.stream().anyMatch(subnet -> subnet.contains(address)))
                 .isPresent();

@@ -35,6 +35,13 @@ class BridgeSubnetsTest {
     }
 
     @Test
+    void knowsALoneServerByTheAddressAtWhichItIsReached() {
+        scene.standalone().connectedAt("m1", "https://10.0.3.11:8443");
+
+        assertThat(obstacles(create("bridge", "ipv4.address", "10.0.3.1/24"))).contains("of m1.");
+    }
+
+    @Test
     void acceptsOtherSubnetsAndNetworksThatTheHostsDoNotRoute() {
         assertThat(obstacles(create("bridge", "ipv4.address", "10.0.2.1/24"))).isEmpty();
         assertThat(obstacles(create("bridge", "ipv4.address", "auto"))).isEmpty();
