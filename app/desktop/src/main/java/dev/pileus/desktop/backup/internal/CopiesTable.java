@@ -70,11 +70,9 @@ final class CopiesTable {
                 unknown -> Widgets.show(unlisted, unknown));
     }
 
-    /// Returns whether an outage hides the instances, and no recorded map names them.
+    /// Returns whether an outage hides the instances, which at best a recorded map names.
     private boolean knowsNoInstances(ClusterImage image) {
-        return image.instances().isEmpty()
-                && OutageFacts.of(image).recorded().isEmpty()
-                && ClusterOutage.isShownBy(image, context.connection());
+        return image.instances().isEmpty() && ClusterOutage.isShownBy(image, context.connection());
     }
 
     Node node() {
