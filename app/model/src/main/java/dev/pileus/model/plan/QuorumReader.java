@@ -42,7 +42,8 @@ final class QuorumReader {
     private static boolean isSeenToBeLost(ClusterImage image) {
         var probed =
                 image.members().stream()
-                        .filter(member -> member.reachability().probe() == Reachability.Probe.DIRECT)
+                        .filter(member ->
+                                member.reachability().probe() == Reachability.Probe.DIRECT)
                         .toList();
         // The link counts as connected until a request has timed out, so probes know better.
         boolean reaches =
