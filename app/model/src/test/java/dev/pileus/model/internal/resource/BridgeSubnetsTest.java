@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class BridgeSubnetsTest {
     private static final Messages ENGLISH = new Messages(Language.ENGLISH, Clock.systemUTC());
 
-    private final Scene scene =
+    private Scene scene =
             Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3")
                     .member("m1", "url", "https://10.0.1.11:8443")
                     .member("m2", "url", "https://[fd00:1::12]:8443");
@@ -36,7 +36,8 @@ class BridgeSubnetsTest {
 
     @Test
     void knowsALoneServerByTheAddressAtWhichItIsReached() {
-        scene.standalone().connectedAt("m1", "https://10.0.3.11:8443");
+        scene = Scene.of(Software.INCUS_NEWEST).standalone();
+        scene.connectedAt("m1", "https://10.0.3.11:8443");
 
         assertThat(obstacles(create("bridge", "ipv4.address", "10.0.3.1/24"))).contains("of m1.");
     }

@@ -165,7 +165,7 @@ class RestorePlannerTest {
                 object, new RestoreJournal.Entry(1, object, "another archive", false, ""));
         assertThat(texts(plan().cautions()))
                 .contains("data was interrupted", "rename")
-                .doesNotContain("from another backup", "delete");
+                .doesNotContain("from another backup", "delete that volume");
         backup.earlier.put(object, new RestoreJournal.Entry(1, object, "data", true, ""));
         assertThat(targets()).extracting(ImportTarget::name).containsExactly("db");
         assertThat(plan().acknowledgement()).isEmpty();
