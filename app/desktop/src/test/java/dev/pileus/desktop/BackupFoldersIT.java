@@ -44,9 +44,10 @@ class BackupFoldersIT {
             window.awaitSaid("The backups cannot be read");
             backups.writeEachState();
             window.click("#backups-again");
-            window.awaitSaid("node6");
+            window.awaitSaid("Newer format");
             assertThat(window.saidIn("#backup-list"))
-                    .contains("Complete", "Incomplete", "Damaged", "Newer format", "Unfinished");
+                    .contains("Complete", "Incomplete", "Damaged", "Newer format", "Unfinished")
+                    .anyMatch(text -> text.contains("node6"));
             window.photograph("backups-states");
 
             SampleBackups.openRow(window, 1);
