@@ -138,13 +138,14 @@ class InstancesIT {
         window.dismissNotices();
         window.click("#plan-run");
         window.awaitNotice("Started 2 instances.");
-        restartsTheRest(window, folder);
+        restartsTheRest(cluster, window, folder);
         cluster.client("stop", "--force", "web", "twin");
         awaitInstance(window, instance -> !instance.isUp());
     }
 
     /// One stops, and does not start again.
-    private static void restartsTheRest(LiveConsole window, Path folder) throws Exception {
+    private static void restartsTheRest(RealCluster cluster, LiveConsole window, Path folder)
+            throws Exception {
         // a plan restarts only what the console knows to be running
         window.awaitImage(
                 "two running instances",
@@ -156,12 +157,29 @@ class InstancesIT {
         window.click("#plan-run");
         window.awaitNotice("twin did not restart.");
         Files.createDirectory(folder);
+        preventOwnStart(cluster, window);
         window.openDetails();
         window.awaitSaid("Restart twin");
         window.dismissNotices();
         window.click("#plan-run");
         window.awaitNotice("Restarted twin.");
         window.dismissNotices();
+    }
+
+    /// Our engine tries a failed restart once more, at any time within a minute. A start ends that.
+    private static void preventOwnStart(RealCluster cluster, LiveConsole window) {
+        if (cluster instanceof PileusCluster) {
+            try {
+                cluster.client("start", "twin");
+            } catch (CommandFailedException overtaken) {
+                assertThat(overtaken).hasMessageContaining("already running");
+            }
+            cluster.client("stop", "--force", "twin");
+            window.awaitImage(
+                    "one running instance",
+                    TIMEOUT,
+                    image -> image.instances().stream().filter(Instance::isRunning).count() == 1);
+        }
     }
 
     @Test

@@ -10,10 +10,13 @@ import dev.pileus.api.Json;
 import dev.pileus.api.StatusCode;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.instances.PowerChange.Power;
+import dev.pileus.model.internal.planning.PlanFacts;
+import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Remark;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -129,6 +132,25 @@ class PowerRequestTest {
         assertThat(request.draft(later, PlanningContext.of("")).steps())
                 .map(StepPlan.Step::subject)
                 .containsExactly("b", "c");
+    }
+
+    @Test
+    void refusesToRepeatARestartOnceAllHaveComeBack() {
+        var before =
+                List.of(started("a", 10, StatusCode.RUNNING), started("b", 20, StatusCode.RUNNING));
+        var after =
+                List.of(started("a", 60, StatusCode.RUNNING), started("b", 70, StatusCode.RUNNING));
+        var request = InstanceRequest.ChangePower.of(Power.RESTART, before, false);
+
+        assertThat(obstacles(request, before)).isEmpty();
+        assertThat(obstacles(request, List.of(after.getFirst(), before.getLast()))).isEmpty();
+        assertThat(obstacles(request, after))
+                .containsExactly(Remark.danger("plan.obstacle.restarted", "a", 2));
+    }
+
+    private static List<Remark> obstacles(ChangeRequest request, List<Instance> instances) {
+        var facts = PlanFacts.of(incus().image().withInstances(instances), "");
+        return Requests.reviewed(request, facts).obstacles();
     }
 
     private static Instance started(String name, long second, int status) {

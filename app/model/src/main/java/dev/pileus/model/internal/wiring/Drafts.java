@@ -2,6 +2,7 @@ package dev.pileus.model.internal.wiring;
 
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.instances.InstanceCreation;
+import dev.pileus.model.instances.PowerChange.Power;
 import dev.pileus.model.internal.apart.CautionedCreation;
 import dev.pileus.model.internal.edits.SharedEdit;
 import dev.pileus.model.internal.members.AbsentMembers;
@@ -22,6 +23,7 @@ import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Remark;
+import java.time.Instant;
 import java.util.Optional;
 
 /// Adds to a released request's draft what its released plan class cannot show.
@@ -38,7 +40,7 @@ public final class Drafts {
                 new KnownRefusals(image)
                         .of(request, draft)
                         .findFirst()
-                        .or(() -> isReviewed ? subnetClash(request, image) : Optional.empty());
+                        .or(() -> isReviewed ? refusalInReview(request, image) : Optional.empty());
         if (refusal.isPresent() && draft.obstacles().isEmpty()) {
             return new RefusedPlan(draft, refusal.get(), true);
         }
@@ -75,14 +77,33 @@ public final class Drafts {
         };
     }
 
-    private static Optional<Remark> subnetClash(ChangeRequest request, ClusterImage image) {
+    private static Optional<Remark> refusalInReview(ChangeRequest request, ClusterImage image) {
         return switch (request) {
+            case InstanceRequest.ChangePower change when isRestarted(change, image) ->
+                    Optional.of(
+                            Remark.danger(
+                                    "plan.obstacle.restarted",
+                                    change.instances().getFirst().title(),
+                                    change.instances().size()));
             case DefinitionChange.Define(var wanted) when !wanted.in(image).isCreated() ->
                     BridgeSubnets.clashOfNew(wanted.type(), wanted.config(), image);
             case ConfigChange.OfNetwork(var subject, var update, _) ->
                     BridgeSubnets.clashOfEdit(subject, update.config(), image);
             default -> Optional.empty();
         };
+    }
+
+    /// Returns whether all instances of a restart have come back since it was requested. Its draft
+    /// would restart them all again.
+    private static boolean isRestarted(InstanceRequest.ChangePower change, ClusterImage image) {
+        var instances = image.instancesOf(change.subject());
+        return change.power() == Power.RESTART
+                && change.lastStart().isAfter(Instant.EPOCH)
+                && !instances.isEmpty()
+                && instances.stream()
+                        .allMatch(instance ->
+                                instance.isRunning()
+                                        && instance.lastUsedAt().isAfter(change.lastStart()));
     }
 
     private static Optional<SharedEdit> shared(ConfigChange change, ClusterImage image) {
