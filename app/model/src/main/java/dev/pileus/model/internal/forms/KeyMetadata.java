@@ -58,7 +58,10 @@ public final class KeyMetadata {
     }
 
     private static FormKey key(String name, JsonNode told) {
-        var usual = text(told, text(told, "default").isEmpty() ? "defaultdesc" : "default");
+        // What a server fills in at a creation does not apply to a key that is unset afterwards.
+        var usual =
+                text(told, text(told, "default").isEmpty() ? "defaultdesc" : "default")
+                        .replaceFirst(" ?\\(initial value on creation.*", "");
         return new FormKey(
                 name,
                 Phrase.verbatim(name),

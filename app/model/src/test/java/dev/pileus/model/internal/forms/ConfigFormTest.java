@@ -182,6 +182,23 @@ class ConfigFormTest {
                 .contains("vendorid");
     }
 
+    @Test
+    void takesNoInitialValueForADefault() {
+        var incus7 =
+                metadata(
+                        """
+                        {"configs": {"network_bridge": {"common": {"keys": [
+                          {"ipv4.address": {"default": "- (initial value on creation: `auto`)"}},
+                          {"ipv4.nat": {"default":
+                            "`false`(initial value on creation if `ipv4.address` is set to `auto`: `true`)"}}
+                        ]}}}}
+                        """);
+
+        assertThat(incus7.keys("network_bridge"))
+                .extracting(FormKey::usual)
+                .containsExactly("", "false");
+    }
+
     private static KeyMetadata metadata(String json) {
         return KeyMetadata.of(Json.mapper().readTree(json));
     }
