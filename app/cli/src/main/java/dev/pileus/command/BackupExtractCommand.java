@@ -93,7 +93,7 @@ final class BackupExtractCommand extends ConsoleCommand {
         var line = new ProgressLine(invocation);
         var target =
                 output.filter(one -> !one.equals(STANDARD_OUTPUT)).map(one -> target(one, archive));
-        var activity = Phrase.of("extract.progress", archive.item().label());
+        var activity = Phrase.of("extract.progress", archive.item().title());
         // Progress goes to standard output, so it must not mix with a list or a file there.
         LongConsumer progress =
                 target.isPresent() || (list && invocation.isInteractive())
@@ -156,7 +156,7 @@ final class BackupExtractCommand extends ConsoleCommand {
                         "restore.choice.origin",
                         backup.id(),
                         new Phrase.FullMoment(backup.startedAt()),
-                        archive.item().label()));
+                        archive.item().title()));
         choice.testCautions(List.of(archive.item()))
                 .forEach(caution -> invocation.warn(caution.sentences()));
         choice.remarks().forEach(one -> invocation.warn(one.headline()));

@@ -82,7 +82,7 @@ final class BackupListCommand extends ConsoleCommand {
                             backup.items().stream()
                                     .map(item ->
                                             List.of(
-                                                    item.label(),
+                                                    messages.text(item.title()),
                                                     messages.quantities().bytes(item.bytes()),
                                                     messages.text(item.capture().words()),
                                                     item.file(),

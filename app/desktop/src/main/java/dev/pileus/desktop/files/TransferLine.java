@@ -117,7 +117,7 @@ public final class TransferLine {
 
     /// Returns a listener for the number of bytes transferred, which updates the line at most once
     /// per MiB.
-    public LongConsumer progress(String name, OptionalLong size) {
+    public LongConsumer progress(Phrase name, OptionalLong size) {
         var told = new AtomicLong();
         FxThread.later(() -> sayProgress(name, 0, size));
         return done -> {
@@ -128,7 +128,7 @@ public final class TransferLine {
         };
     }
 
-    private void sayProgress(String name, long done, OptionalLong size) {
+    private void sayProgress(Phrase name, long done, OptionalLong size) {
         if (moving + reading > 0) {
             var bytes = new Phrase.Bytes(done);
             // Omits the total size if it is unknown or 0, which files in /proc report.

@@ -56,7 +56,8 @@ final class FilesPane {
         this.disks = disks;
         this.line = new TransferLine(tasks, messages, shown, connection, report);
         this.question = new FileQuestion(messages, guards);
-        this.transfer = new FileTransfer(files, line::progress);
+        this.transfer =
+                new FileTransfer(files, (name, size) -> line.progress(Phrase.verbatim(name), size));
         this.browser = new FileBrowser(tasks, messages, shown, line);
         this.editing =
                 new FileEditing(

@@ -189,7 +189,7 @@ final class ArchiveView {
                 () ->
                         FileIndex.scan(
                                 archive,
-                                line.progress(item.label(), OptionalLong.of(item.bytes()))),
+                                line.progress(item.title(), OptionalLong.of(item.bytes()))),
                 this::show,
                 browser::failed,
                 cancelled);

@@ -55,6 +55,6 @@ record BackupFileSource(FileIndex index, TransferLine line) implements FileSourc
     private LocalExtraction extraction() {
         var item = index.source().item();
         return new LocalExtraction(
-                index, line.progress(item.label(), OptionalLong.of(item.bytes())));
+                index, line.progress(item.title(), OptionalLong.of(item.bytes())));
     }
 }

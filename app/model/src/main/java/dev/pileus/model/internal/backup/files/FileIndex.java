@@ -210,7 +210,7 @@ public final class FileIndex {
                                             failure(
                                                     "extract.missing",
                                                     path,
-                                                    source.item().label(),
+                                                    source.item().title(),
                                                     source.backup().id())));
             var target = next.file().target();
             if (next.file().type() == ArchivedFile.Type.MOUNT) {

@@ -72,7 +72,7 @@ public record Retention(
                 backups,
                 requireWorth(),
                 (backup, item) -> {
-                    var what = Phrase.of("retention.verifying", backup.id(), item.label());
+                    var what = Phrase.of("retention.verifying", backup.id(), item.title());
                     return BackupVerifier.verify(
                                     backup,
                                     item,
