@@ -136,7 +136,7 @@ final class Consequences {
 
     /// Omits that replicas were not asked: `pileus plan` cannot ask them, and `pileus apply` does.
     /// Omits the shutdown limits, which earlier releases did not save and each stop reads anew.
-    /// Omits the advice on namesakes in a restore, which they did not save either.
+    /// Omits the advice on namesakes in a restore or a transfer, which they did not save either.
     private static Stream<Remark> warnings(PlannedChange plan, PlanSheet sheet) {
         return Stream.of(sheet.remarks(), plan.obstacles(), plan.cautions())
                 .flatMap(List::stream)

@@ -41,7 +41,7 @@ record VolumeCopy(VolumeReading original, ImportTarget place) {
                             ? Remark.danger("transfer.volume.taken", copyTitle())
                             : remark);
         }
-
+        target.namesakeCaution(place).ifPresent(found::add);
         if (ProjectRules.of(source, original.volume().project()).blocksExports()) {
             found.add(Remark.danger("transfer.rule.export", original.title()));
         }

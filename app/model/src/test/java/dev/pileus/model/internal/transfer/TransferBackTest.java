@@ -7,14 +7,20 @@ import dev.pileus.api.Json;
 import dev.pileus.api.StatusCode;
 import dev.pileus.model.actions.Script;
 import dev.pileus.model.change.StepPlan.Step;
+import dev.pileus.model.internal.backup.restore.ImportTarget;
+import dev.pileus.model.internal.backup.restore.RestoreNamesakes;
+import dev.pileus.model.internal.backup.restore.TargetCheck;
 import dev.pileus.model.internal.briefing.Briefings;
 import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.internal.transfer.TransferOptions.Kind;
 import dev.pileus.model.internal.transfer.TransferRun.Stage;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Scene;
+import dev.pileus.model.plan.Software;
+import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -80,6 +86,25 @@ class TransferBackTest {
                 .map(Step::task)
                 .contains(Stage.SET_ASIDE)
                 .doesNotContain(Stage.DISCARD);
+    }
+
+    @Test
+    void warnsOfTheOriginalsVolumeOnAnotherMember() {
+        var image = Scene.of(Software.INCUS_NEWEST, "m1", "m2").pool("local", "btrfs").image();
+        var volumes =
+                Set.of(
+                        new Entity.Volume("local", "default", "data", "m1"),
+                        new Entity.Volume("local", "default", "logs", "m2"),
+                        new Entity.Volume("local", "shop", "data", "m2"));
+        var check = new TargetCheck(image, image.definitions(), volumes, Map.of());
+
+        var caution = check.namesakeCaution(new ImportTarget("default", "data", "local", "m2"));
+
+        assertThat(SampleTransfer.text(caution.stream().toList()))
+                .contains("another volume local/data on m1.");
+        assertThat(caution.filter(RestoreNamesakes::isAdvice)).as("not saved").isPresent();
+        assertThat(check.namesakeCaution(new ImportTarget("default", "data", "local", "m1")))
+                .isEmpty();
     }
 
     @Test

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 
 /// Keeps what is restored apart from the instances and volumes that the target has already.
 public final class RestoreNamesakes {
+    static final String ON_OTHER_MEMBER = "transfer.volume.namesake";
     private static final String ON_SILENT = "restore.item.onSilent";
     private static final String OTHER_ARCHIVE = "restore.item.otherArchive";
     private static final String INTERRUPTED = "restore.item.otherInterrupted";
@@ -29,7 +30,8 @@ public final class RestoreNamesakes {
     /// Returns whether a remark is one of the cautions of this class.
     public static boolean isAdvice(Remark remark) {
         return remark.headline() instanceof Phrase.Keyed keyed
-                && Set.of(ON_SILENT, OTHER_ARCHIVE, INTERRUPTED).contains(keyed.key());
+                && Set.of(ON_SILENT, ON_OTHER_MEMBER, OTHER_ARCHIVE, INTERRUPTED)
+                        .contains(keyed.key());
     }
 
     /// Returns a caution for each silent member that has instances of these names.

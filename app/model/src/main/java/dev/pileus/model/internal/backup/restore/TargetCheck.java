@@ -213,6 +213,23 @@ public final class TargetCheck {
         return found;
     }
 
+    /// Warns of the volumes of this name that other members have in the same pool and project.
+    public Optional<Remark> namesakeCaution(ImportTarget target) {
+        var own = volume(target.pool(), target.name(), target);
+        var members =
+                volumes.stream()
+                        .filter(other -> other.pool().equals(own.pool()) && !other.equals(own))
+                        .filter(other -> other.project().equals(own.project()))
+                        .filter(other -> other.name().equals(own.name()))
+                        .map(Entity.Volume::location)
+                        .sorted()
+                        .collect(Collectors.joining(", "));
+        var title = own.pool() + "/" + own.name();
+        return members.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Remark.caution(RestoreNamesakes.ON_OTHER_MEMBER, title, members));
+    }
+
     boolean hasVolume(String pool, String name, ImportTarget user) {
         return volumes.contains(volume(pool, name, user));
     }
