@@ -3,7 +3,6 @@ package dev.pileus.desktop.map;
 import dev.pileus.desktop.map.EdgeLine.Edge;
 import dev.pileus.model.join.ExpectedMember;
 import dev.pileus.model.store.InstanceKey;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class MapStage extends Region {
     private final CardTexts texts;
     private final Pane world = new Pane();
-    private final Pane laneLayer = new Pane();
+    private final LaneLayer laneLayer = new LaneLayer();
     private final EdgeLayer edgeLayer = new EdgeLayer();
     private final ExpectedLayer expectedLayer;
     private final Pane cardLayer = new Pane();
@@ -106,7 +105,7 @@ final class MapStage extends Region {
 
     private void draw(MapLayout newLayout) {
         layout = newLayout;
-        drawLanes();
+        laneLayer.show(layout, texts, facts);
         edgeLayer.show(layout);
         edgeLayer.hideOf(lifted);
         expectedLayer.show(layout);
@@ -312,7 +311,7 @@ final class MapStage extends Region {
         transform.setToTransform(
                 camera.zoom(), 0, camera.offsetX(), 0, camera.zoom(), camera.offsetY());
         var detail = Detail.at(camera.zoom());
-        laneLayer.getChildren().forEach(frame -> ((LaneFrame) frame).zoomTo(camera.zoom()));
+        laneLayer.zoomTo(camera.zoom());
         edgeLayer.setVisible(detail != Detail.MARK);
         expectedLayer.setVisible(detail != Detail.MARK);
         if (detail == Detail.MARK) {
@@ -356,27 +355,6 @@ final class MapStage extends Region {
         }
     }
 
-    private void drawLanes() {
-        var known = new HashMap<String, LaneFrame>();
-        for (var node : laneLayer.getChildren()) {
-            if (node instanceof LaneFrame frame) {
-                known.put(frame.name(), frame);
-            }
-        }
-        double height = layout.frameHeight();
-        var frames =
-                layout.lanes().stream()
-                        .map(lane -> {
-                            var frame = known.computeIfAbsent(lane.name(), LaneFrame::new);
-                            frame.show(lane, height, texts, facts);
-                            return frame;
-                        })
-                        .toList();
-        if (!frames.equals(laneLayer.getChildren())) {
-            laneLayer.getChildren().setAll(frames);
-        }
-    }
-
     List<Edge> edges() {
         return edgeLayer.edges();
     }
@@ -394,10 +372,6 @@ final class MapStage extends Region {
     ///
     /// @param sentence describes the effect of the drop
     void markLane(@Nullable String lane, String sentence) {
-        for (var node : laneLayer.getChildren()) {
-            if (node instanceof LaneFrame frame) {
-                frame.mark(frame.name().equals(lane), sentence);
-            }
-        }
+        laneLayer.mark(lane, sentence);
     }
 }
