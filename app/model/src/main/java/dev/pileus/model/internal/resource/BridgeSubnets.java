@@ -72,7 +72,8 @@ public final class BridgeSubnets {
         return addresses;
     }
 
-    private static List<Subnet> subnets(Map<String, String> config) {
+    /// Returns the IPv4 and the IPv6 subnet that the settings of a network name.
+    public static List<Subnet> subnets(Map<String, String> config) {
         return Stream.of("ipv4.address", "ipv6.address")
                 .flatMap(key -> Subnet.parsePadded(config.getOrDefault(key, "")).stream())
                 .toList();

@@ -3,7 +3,6 @@ package dev.pileus.model.internal.backup.restore;
 import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.Network;
 import dev.pileus.api.StoragePool;
-import dev.pileus.base.internal.Subnet;
 import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.definitions.DefinitionPlan;
 import dev.pileus.model.definitions.DefinitionRequest;
@@ -162,10 +161,11 @@ record InfrastructureSteps(
                     .map(clash -> Remark.caution("restore.network.members", name, clash.headline()))
                     .ifPresent(draft::add);
             for (var other : planned.networks()) {
-                subnets(network)
+                var taken = BridgeSubnets.subnets(other.config());
+                BridgeSubnets.subnets(network.config()).stream()
                         .filter(own ->
                                 !other.name().equals(name)
-                                        && subnets(other).anyMatch(own::overlaps))
+                                        && taken.stream().anyMatch(own::overlaps))
                         .forEach(own ->
                                 draft.add(
                                         Remark.caution(
@@ -275,10 +275,5 @@ record InfrastructureSteps(
 
     private List<String> differences(Map<String, String> saved, Map<String, String> present) {
         return ConfigDifference.of(common(saved), common(present));
-    }
-
-    private static Stream<Subnet> subnets(Network network) {
-        return Stream.of("ipv4.address", "ipv6.address")
-                .flatMap(key -> Subnet.parse(network.config().getOrDefault(key, "")).stream());
     }
 }
