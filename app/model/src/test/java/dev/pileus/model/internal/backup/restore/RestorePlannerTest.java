@@ -3,17 +3,12 @@ package dev.pileus.model.internal.backup.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.pileus.api.Json;
-import dev.pileus.api.Network;
 import dev.pileus.api.Profile;
 import dev.pileus.api.Project;
-import dev.pileus.api.Server;
 import dev.pileus.api.StoragePool;
 import dev.pileus.model.actions.Script;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.StepPlan.Step;
-import dev.pileus.model.internal.backup.store.BackupDefinitions.PerMember;
-import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupOmission;
 import dev.pileus.model.internal.briefing.PlanEffects;
 import dev.pileus.model.internal.planning.Planner;
@@ -21,45 +16,15 @@ import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.internal.readback.ResultReport;
 import dev.pileus.model.internal.steps.RunResult;
 import dev.pileus.model.plan.Guest;
-import dev.pileus.model.plan.Scene;
-import dev.pileus.model.plan.Software;
-import dev.pileus.model.store.ClusterDefinitions;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Entity;
-import dev.pileus.model.text.Language;
-import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
-import java.time.Clock;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import tools.jackson.databind.node.ObjectNode;
 
-class RestorePlannerTest {
-    private static final Messages ENGLISH = new Messages(Language.ENGLISH, Clock.systemUTC());
-    private static final Guest WEB = Guest.running("web").on("m1");
-    private static final Guest DB =
-            Guest.running("db")
-                    .on("m2")
-                    .device("data", "type=disk", "pool=local", "source=data", "path=/data");
-
-    private final SampleBackup backup = new SampleBackup();
-    private final Scene scene =
-            Scene.of(Software.INCUS_NEWEST, "m1", "m2").uses("m1", 1, 900).uses("m2", 1, 900);
-
-    private final List<StoragePool> pools = new ArrayList<>(List.of(backup.pool.definition()));
-    private final List<Network> networks = new ArrayList<>();
-    private final List<Profile> profiles = new ArrayList<>();
-    private Map<String, String> project = Map.of();
-    private RestoreSelection selection = RestoreSelection.EVERYTHING;
-    private RestoreMapping mapping = RestoreMapping.NONE;
-
+class RestorePlannerTest extends RestoreScene {
     @Test
     void createsAPoolWithoutTheOldStorage() {
         pools.clear();
@@ -140,47 +105,6 @@ class RestorePlannerTest {
     }
 
     @Test
-    void neverAttachesTheNamesakeOfAnotherMember() {
-        backup.add(DB).volume("data", "m2").volume("data", "m1");
-        backup.presentVolumes.add(new Entity.Volume("local", "default", "data", "m1"));
-        scene.status("Evacuated", "m2");
-
-        assertThat(omitted()).contains("db: It needs data");
-    }
-
-    @Test
-    void trustsOnlyAVolumeWhoseImportWasSeenToEnd() {
-        backup.add(DB).volume("data", "m2");
-        var target = new ImportTarget("default", "data", "local", "m2");
-        var object = ApiObject.of(BackupItem.Kind.VOLUME, target);
-        backup.presentVolumes.add(target.volume());
-
-        backup.earlier.put(object, new RestoreJournal.Entry(1, object, "data", false, ""));
-        assertThat(omitted()).contains("may lack files", "db: It needs data");
-        backup.earlier.put(
-                object, new RestoreJournal.Entry(1, object, "another archive", true, ""));
-        assertThat(omitted()).contains("data: The name is taken");
-        assertThat(texts(plan().cautions())).contains("filled data from another backup");
-        backup.earlier.put(
-                object, new RestoreJournal.Entry(1, object, "another archive", false, ""));
-        assertThat(texts(plan().cautions()))
-                .contains("data was interrupted", "rename")
-                .doesNotContain("from another backup", "delete that volume");
-        backup.earlier.put(object, new RestoreJournal.Entry(1, object, "data", true, ""));
-        assertThat(targets()).extracting(ImportTarget::name).containsExactly("db");
-        assertThat(plan().acknowledgement()).isEmpty();
-    }
-
-    @Test
-    void saysWhatToDoAboutANamesakeOnASilentMember() {
-        backup.add(WEB);
-        scene.add(WEB.on("m2")).status("Offline", "m2").silent("m2");
-
-        assertThat(texts(plan().cautions()))
-                .contains("exist on m2", "may still run there: web", "replace or remove");
-    }
-
-    @Test
     void isDoneInPartOnlyIfWhatItRestoredIsConfirmed() {
         backup.add(WEB).volume("data", "m2");
         scene.add(WEB);
@@ -205,87 +129,6 @@ class RestorePlannerTest {
         assertThat(texts(unconfirmed.remarks()))
                 .contains("data was not read.", "Not restored: web.")
                 .doesNotContain("Restored", "were restored");
-    }
-
-    @Test
-    void warnsOfDuplicateAddressesPortsAndSubnets() {
-        UnaryOperator<Guest> wired =
-                guest ->
-                        guest.with("volatile.eth0.hwaddr", "00:16:3e:00:00:01")
-                                .device("eth0", "type=nic", "network=br0", "ipv4.address=10.0.0.5")
-                                .device("http", "type=proxy", "listen=tcp:0.0.0.0:80");
-        backup.add(wired.apply(WEB)).networks.add(new PerMember<>(bridge("br1"), Map.of()));
-        scene.add(wired.apply(Guest.running("renamed").on("m1")));
-        networks.add(bridge("br0"));
-
-        assertThat(texts(plan().cautions()))
-                .contains(
-                        "00:16:3e:00:00:01, which renamed",
-                        "10.0.0.5, which renamed",
-                        "refuse to start either",
-                        "tcp:0.0.0.0:80, as renamed",
-                        "overlaps that of br0");
-    }
-
-    @Test
-    void attachesAVolumeThatTheExistingProfileLacks() {
-        backup.addInheriting(DB).volume("data", "m2");
-        profiles.add(new Profile("default", "", Map.of(), Map.of(), List.of(), "default"));
-
-        assertThat(texts(plan().cautions())).contains("db will get its own device data");
-        assertThat(plan().acknowledgement()).isEmpty();
-    }
-
-    @Test
-    void asksBeforeAnExistingProfileAttachesALiveVolume() {
-        backup.addInheriting(DB).volume("data", "m2");
-        backup.presentVolumes.add(new Entity.Volume("local", "default", "live", "m2"));
-        var disk = Map.of("type", "disk", "pool", "local", "source", "live", "path", "/data");
-        profiles.add(
-                new Profile("default", "", Map.of(), Map.of("new", disk), List.of(), "default"));
-
-        assertThat(texts(plan().cautions()))
-                .contains("existing volume live")
-                .doesNotContain("own device");
-        assertThat(plan().acknowledgement()).isPresent();
-    }
-
-    @Test
-    void warnsOfDisksOutsideThePoolsThatAreInUse() {
-        UnaryOperator<Guest> attached =
-                guest ->
-                        guest.device("a", "type=disk", "source=/srv")
-                                .device("b", "type=disk", "source=ceph:rbd/x");
-        backup.add(attached.apply(WEB)).add(attached.apply(Guest.stopped("far").on("m2")));
-        assertThat(texts(plan().cautions()))
-                .contains("web will attach ceph:rbd/x")
-                .doesNotContain("uses too");
-
-        scene.add(attached.apply(Guest.running("live").on("m1")));
-        assertThat(texts(plan().cautions()))
-                .contains(
-                        "web will be able to write to /srv, which live",
-                        "far will need /srv",
-                        "far will be able to write to ceph:rbd/x, which live");
-    }
-
-    @Test
-    void leavesOutAStaticAddressThatTheExistingNetworkCannotLease() {
-        networks.add(bridge("br0"));
-        var address = "ipv4.address=10.7.0.5";
-        backup.add(WEB.device("eth0", "type=nic", "network=br0", address))
-                .add(
-                        Guest.stopped("routed")
-                                .on("m1")
-                                .device(
-                                        "eth0",
-                                        "type=nic",
-                                        "nictype=routed",
-                                        "parent=br0",
-                                        address));
-
-        assertThat(omitted()).startsWith("web: The address 10.7.0.5 is outside network br0");
-        assertThat(targets()).extracting(ImportTarget::name).containsExactly("routed");
     }
 
     @Test
@@ -399,73 +242,5 @@ class RestorePlannerTest {
             assertThatThrownBy(() -> task(plan, "web").run(server, _ -> {}))
                     .hasMessageContaining("restore.item.needs");
         }
-    }
-
-    private BackupRestorePlan plan() {
-        var base = scene.image();
-        ObjectNode server = Json.mapper().valueToTree(base.server());
-        var drivers =
-                server.withObjectProperty("environment").putArray("storage_supported_drivers");
-        Stream.of("dir", "zfs", "ceph").forEach(name -> drivers.addObject().put("Name", name));
-        var definitions =
-                new ClusterDefinitions(
-                        pools,
-                        networks,
-                        List.of(),
-                        Map.of(),
-                        profiles,
-                        List.of(new Project("default", "", project, List.of())));
-        return backup.plan(
-                new ClusterImage(
-                        base.takenAt(),
-                        base.link(),
-                        Json.mapper().treeToValue(server, Server.class),
-                        base.cluster(),
-                        base.members(),
-                        base.groups(),
-                        base.instances(),
-                        base.operations(),
-                        base.warnings(),
-                        base.certificates(),
-                        base.unread(),
-                        definitions),
-                selection,
-                mapping);
-    }
-
-    private List<ImportTarget> targets() {
-        return plan().steps().stream()
-                .map(step -> ((ArchiveTask) step.task()).upload().target())
-                .toList();
-    }
-
-    private String omitted() {
-        return plan().omitted().stream()
-                .map(one -> ENGLISH.text(one.sentence()))
-                .collect(Collectors.joining("\n"));
-    }
-
-    private static String texts(List<Remark> remarks) {
-        return remarks.stream()
-                .map(one -> ENGLISH.text(one.sentences()))
-                .collect(Collectors.joining("\n"));
-    }
-
-    private static Network bridge(String name) {
-        return new Network(
-                Map.of("ipv4.address", "10.0.0.1/24"),
-                "",
-                name,
-                "bridge",
-                List.of(),
-                true,
-                "Created",
-                List.of(),
-                "default");
-    }
-
-    private static ArchiveTask task(BackupRestorePlan plan, String subject) {
-        var found = plan.steps().stream().filter(step -> step.subject().equals(subject));
-        return (ArchiveTask) found.findFirst().orElseThrow().task();
     }
 }
