@@ -5,10 +5,11 @@ public final class Refusals {
     private Refusals() {}
 
     public static ClientException of(int status, String text) {
+        return of(new Failure.Refused(status, text));
+    }
+
+    public static ClientException of(Failure failure) {
         return new ClientException(
-                new Failure.Refused(status, text),
-                new Endpoint.Https("192.0.2.1", 8443),
-                "PUT /1.0",
-                null);
+                failure, new Endpoint.Https("192.0.2.1", 8443), "PUT /1.0", null);
     }
 }
