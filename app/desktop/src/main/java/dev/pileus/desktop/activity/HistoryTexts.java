@@ -10,6 +10,7 @@ import dev.pileus.model.history.HistoryLine;
 import dev.pileus.model.history.HistorySubject;
 import dev.pileus.model.history.RecordedEntry;
 import dev.pileus.model.internal.history.UnnamedVolumes;
+import dev.pileus.model.internal.history.WorkEntries;
 import dev.pileus.model.internal.text.LinkTexts;
 import dev.pileus.model.status.States;
 import dev.pileus.model.text.Phrase;
@@ -39,23 +40,54 @@ final class HistoryTexts {
                 problem(entry));
     }
 
+    /// Words a stored entry as its event was worded when it arrived, and adds the changed values.
     static PastEvent row(RecordedEntry entry) {
-        var title = EntryTexts.title(entry);
-        var summary = EntryTexts.summary(entry);
-        var author = entry.author().name();
-        var by = Phrase.of("activity.by", author);
-        var detail =
-                entry.changes().isEmpty() ? by : new Phrase.Joined(" · ", List.of(summary, by));
+        var title = what(entry);
         var time = new Problem.Fact(Phrase.of("activity.fact.time"), new Phrase.Moment(entry.at()));
         return new PastEvent(
                 "recorded-" + entry.id(),
                 entry.at(),
                 title,
-                author.isEmpty() ? summary : detail,
+                detail(entry),
                 entry.tone(),
                 Optional.of(EntryTexts.message(entry))
                         .filter(words -> entry.tone() == Tone.DANGER && !words.isEmpty())
                         .map(words -> new Problem(title, words, List.of(time), Optional.empty())));
+    }
+
+    private static Phrase what(RecordedEntry entry) {
+        return switch (entry.content()) {
+            case RecordedEntry.Reported(var action) when !WorkEntries.isWork(entry) ->
+                    EventNames.action(action);
+            case RecordedEntry.FailedOperation(var work, var _, var _) when !work.isEmpty() ->
+                    Phrase.of("activity.failed", WorkTexts.title(work, entry.subject().name()));
+            default -> EntryTexts.title(entry);
+        };
+    }
+
+    private static Phrase detail(RecordedEntry entry) {
+        if (entry.content() instanceof RecordedEntry.StatusChange(var _, var _, var message)) {
+            return States.remark(message);
+        }
+        var author = entry.author().name();
+        var parts = new ArrayList<Phrase>();
+        if (entry.content() instanceof RecordedEntry.Reported(var action)
+                && !WorkEntries.isWork(entry)) {
+            // A stored entry holds the names of certificates already.
+            subject(action, entry.subject(), new KnownNames()).ifPresent(parts::add);
+            if (!entry.location().isEmpty()) {
+                parts.add(Phrase.of("activity.on", entry.location()));
+            }
+        } else if (author.isEmpty()) {
+            return EntryTexts.summary(entry);
+        }
+        if (!author.isEmpty()) {
+            parts.add(Phrase.of("activity.by", author));
+        }
+        if (!entry.changes().isEmpty()) {
+            parts.add(EntryTexts.summary(entry));
+        }
+        return new Phrase.Joined(" · ", parts);
     }
 
     private static Phrase what(HistoryEntry entry) {
@@ -104,7 +136,7 @@ final class HistoryTexts {
     /// Names an event's subject. That of the cluster's own events is only a part of their URL.
     private static Optional<Phrase> subject(
             String action, HistorySubject subject, KnownNames names) {
-        if (action.startsWith("operation-")) {
+        if (action.startsWith("operation-") || action.equals("token-ended")) {
             return names.operation(subject.name()).flatMap(KnownNames.Named::title);
         }
         var name =

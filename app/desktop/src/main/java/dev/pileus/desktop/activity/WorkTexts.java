@@ -30,6 +30,15 @@ public final class WorkTexts {
         };
     }
 
+    /// Returns the title of an operation by the name under which the history stores its kind.
+    static Phrase title(String stored, String subject) {
+        return switch (stored) {
+            case "returning" -> title(new OperationWork.Restoring(subject));
+            case "restoring" -> Phrase.of(key(OperationWork.Verb.RESTORING), subject);
+            default -> Phrase.of("activity." + stored, subject);
+        };
+    }
+
     /// Returns the progress text, e.g. "5 of 7 instances · Migrating "web-07" to "node4" · 62
     /// MB/s"; may be empty.
     public static Phrase detail(OperationProgress progress) {
