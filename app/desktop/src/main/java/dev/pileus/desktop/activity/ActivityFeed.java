@@ -11,12 +11,16 @@ import dev.pileus.model.history.RecordedEntry;
 import dev.pileus.model.internal.history.WorkEntries;
 import dev.pileus.model.operations.OperationBoard;
 import dev.pileus.model.operations.RunningOperation;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Link;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
@@ -30,6 +34,9 @@ public final class ActivityFeed {
     private final ShownCluster cluster;
     private List<Activity.PastEvent> present = List.of();
     private List<Activity.PastEvent> earlier = List.of();
+
+    /// When this connection first read the cluster, by the console's clock.
+    private Optional<Instant> firstRead = Optional.empty();
 
     /// Creates a feed for a pane.
     ///
@@ -46,6 +53,7 @@ public final class ActivityFeed {
         lifetime.follow(
                 cluster.image(),
                 image -> {
+                    learnLink(image);
                     names.learnOperations(image.operations());
                     if (names.learnClients(image.certificates())) {
                         events.run();
@@ -59,6 +67,12 @@ public final class ActivityFeed {
         lifetime.atEnd(happened::close);
         show(operations.operations());
         showHistory(history.entries());
+    }
+
+    void learnLink(ClusterImage image) {
+        if (firstRead.isEmpty() && image.link() instanceof Link.Connected) {
+            firstRead = Optional.of(image.takenAt());
+        }
     }
 
     /// Lists the console's own work among the events, until `lifetime` ends.
@@ -100,12 +114,16 @@ public final class ActivityFeed {
     /// Replaces the pane's events of this connection with the given history entries. Appending them
     /// instead would let the pane grow without limit.
     void showHistory(List<HistoryEntry> entries) {
-
-        present =
-                HistoryLine.of(entries).stream()
-                        .map(line -> HistoryTexts.row(line, names))
-                        .toList();
+        present = HistoryLine.of(entries).stream().map(this::row).toList();
         showEvents();
+    }
+
+    private Activity.PastEvent row(HistoryLine line) {
+        var entry = line.entry();
+        return entry.occurrence() instanceof History.Occurrence.ConnectionLost(var trouble)
+                        && firstRead.map(entry.at()::isBefore).orElse(true)
+                ? HistoryTexts.earlierOutage(entry, trouble)
+                : HistoryTexts.row(line, names);
     }
 
     /// Sets the history entries recorded before this connection was opened.

@@ -13,6 +13,7 @@ import dev.pileus.model.internal.history.UnnamedVolumes;
 import dev.pileus.model.internal.history.WorkEntries;
 import dev.pileus.model.internal.text.LinkTexts;
 import dev.pileus.model.status.States;
+import dev.pileus.model.store.Trouble;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
@@ -53,6 +54,19 @@ final class HistoryTexts {
                 Optional.of(EntryTexts.message(entry))
                         .filter(words -> entry.tone() == Tone.DANGER && !words.isEmpty())
                         .map(words -> new Problem(title, words, List.of(time), Optional.empty())));
+    }
+
+    /// Describes an outage that was under way when the cluster was opened, so that its beginning is
+    /// not known.
+    static PastEvent earlierOutage(HistoryEntry entry, Trouble trouble) {
+        var title = Phrase.of("activity.unconnected");
+        return new PastEvent(
+                Long.toString(entry.number()),
+                entry.at(),
+                title,
+                Phrase.of("activity.unconnected.since", entry.at(), LinkTexts.cause(trouble)),
+                entry.severity().tone(),
+                Optional.of(new Problem(title, trouble.words(), List.of(), Optional.empty())));
     }
 
     private static Phrase what(RecordedEntry entry) {

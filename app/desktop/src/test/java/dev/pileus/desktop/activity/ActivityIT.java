@@ -17,8 +17,10 @@ import dev.pileus.model.history.HistorySubject;
 import dev.pileus.model.operations.OperationWork;
 import dev.pileus.model.operations.RunningOperation;
 import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.store.Trouble;
 import dev.pileus.testkit.Slow;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -50,6 +52,35 @@ class ActivityIT {
     @AfterEach
     void close() {
         console.close();
+    }
+
+    @Test
+    void claimsNoBeginningForAnOutageThatPrecedesTheConnection() {
+        var feed = new ActivityFeed(console.activity(), console.cluster());
+        var found = loss(1, SampleCluster.SILENT_SINCE);
+        var since = "Since at least 15:41 the cluster cannot be read (the server does not answer).";
+
+        Desktop.act(() -> feed.showHistory(List.of(found)));
+        console.awaitSaid(since);
+        assertThat(console.says("Connection lost")).isFalse();
+
+        Desktop.act(() -> {
+            feed.learnLink(SampleCluster.image());
+            feed.showHistory(List.of(loss(2, SampleCluster.NOW.plusSeconds(60)), found));
+        });
+        console.awaitSaid("Connection lost");
+        assertThat(console.says(since)).isTrue();
+    }
+
+    private static HistoryEntry loss(long number, Instant at) {
+        return new HistoryEntry(
+                number,
+                at,
+                HistoryEntry.Severity.ERROR,
+                new Occurrence.ConnectionLost(new Trouble.NoAnswer("no answer in time")),
+                new HistorySubject(HistorySubject.Kind.SERVER, "", ""),
+                "",
+                Optional.empty());
     }
 
     @Test

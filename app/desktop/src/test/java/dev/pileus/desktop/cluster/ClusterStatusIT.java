@@ -71,7 +71,7 @@ class ClusterStatusIT {
         console.photograph("interrupted");
 
         assertThat(FxThread.ask(() -> console.shell().notices().size())).isEqualTo(1);
-        assertThat(console.says("Since 15:41 the cluster cannot be read")).isTrue();
+        assertThat(console.says("Since at least 15:41 the cluster cannot be read")).isTrue();
         assertThat(console.says("Nothing listens at prod-east.")).isTrue();
         assertThat(console.says("Connection refused")).isFalse();
         assertThat(
