@@ -9,6 +9,7 @@ import dev.pileus.model.internal.expected.Recheck;
 import dev.pileus.model.internal.steps.RunResult;
 import dev.pileus.model.members.ObservedStates;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Link;
 import dev.pileus.model.text.Phrase;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +32,15 @@ final class PlanRun implements PlannedChange.Progress {
     private volatile Status latest =
             new Status(Phrase.of("plan.running"), -1, Map.of(), Optional.empty());
     private final ReadOnlyObjectWrapper<Status> status = new ReadOnlyObjectWrapper<>(latest);
+
+    /// Whether the cluster could be read at some time during the run. FX thread only.
+    private boolean wasConnected;
+
+    private volatile boolean disconnected;
+
+    /// Whether no progress was reported since the connection was last lost. A request may wait for
+    /// its lost answer long after the connection is back.
+    private volatile boolean unanswered;
 
     /// Creates the progress record for one attempt to run a plan.
     ///
@@ -87,6 +97,17 @@ final class PlanRun implements PlannedChange.Progress {
         return observed.advance(change.states(image));
     }
 
+    /// Notes the state of the connection, so that the status tells of its loss. Ignores the outage
+    /// in which a run begins, as a repair does. FX thread only.
+    void observeLink(Link link) {
+        wasConnected |= link instanceof Link.Connected;
+        disconnected = wasConnected && link instanceof Link.Interrupted;
+        if (disconnected && !unanswered) {
+            unanswered = true;
+            schedule();
+        }
+    }
+
     boolean isRunning() {
         return status.get().outcome().isEmpty();
     }
@@ -94,6 +115,7 @@ final class PlanRun implements PlannedChange.Progress {
     @Override
     public void tell(Phrase what, double share) {
         latest = new Status(what, share, Map.of(), Optional.empty());
+        unanswered = disconnected;
         schedule();
     }
 
@@ -115,7 +137,8 @@ final class PlanRun implements PlannedChange.Progress {
         scheduled.set(false);
         if (isRunning()) {
             var now = latest;
-            status.set(new Status(now.said(), now.share(), states, Optional.empty()));
+            var said = unanswered ? Phrase.of("plan.linkLost", now.said()) : now.said();
+            status.set(new Status(said, now.share(), states, Optional.empty()));
         }
     }
 

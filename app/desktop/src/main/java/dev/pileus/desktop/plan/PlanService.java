@@ -75,7 +75,7 @@ public final class PlanService {
             Lifetime lifetime) {
         this.shell = shell;
         this.cluster = cluster;
-        this.activity = new PlanActivity(activity, shell, lifetime, work);
+        this.activity = new PlanActivity(activity, shell, cluster.image(), lifetime, work);
         this.tasks = tasks;
         this.connection = sources.connection();
         this.planning = new WindowPlanning(shell, cluster, tasks, sources, lifetime);

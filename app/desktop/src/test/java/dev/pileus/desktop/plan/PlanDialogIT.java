@@ -12,6 +12,8 @@ import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.internal.steps.RunResult;
+import dev.pileus.model.store.Link;
+import dev.pileus.model.store.Trouble;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -123,6 +125,30 @@ class PlanDialogIT {
         assertThat(window.says("No space left")).isTrue();
         assertThat(window.button("#plan-run").getText()).isEqualTo("Try the rest again");
         window.photograph("plan-failed");
+    }
+
+    @Test
+    void saysThatTheResultIsOpenOnceTheConnectionIsLost() {
+        var change = new Sample(2, false);
+        var execution = new PlanRun(change, Set.of());
+        var connected = SampleCluster.image().link();
+        var lost = new Link.Interrupted(new Trouble.NoAnswer("no answer"), SampleCluster.NOW);
+        var notice = "The connection was lost, so the result is not known yet. Step 2 of 2";
+        window.open(change, Optional.of(execution), Language.ENGLISH, Theme.LIGHT);
+
+        Desktop.act(() -> {
+            execution.observeLink(connected);
+            execution.tell(Phrase.verbatim("Step 2 of 2"), 0.5);
+            execution.observeLink(lost);
+        });
+        assertThat(window.says(notice)).isTrue();
+        assertThat(window.button("#plan-run").isVisible()).isFalse();
+
+        Desktop.act(() -> execution.observeLink(connected));
+        assertThat(window.says(notice)).as("the answer is still missing").isTrue();
+
+        Desktop.act(() -> execution.tell(Phrase.verbatim("Step 2 of 2"), 0.9));
+        assertThat(window.says(notice)).isFalse();
     }
 
     @Test
