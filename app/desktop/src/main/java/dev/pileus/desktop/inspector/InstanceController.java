@@ -9,6 +9,7 @@ import dev.pileus.desktop.content.Fact;
 import dev.pileus.desktop.content.PlainPage;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.model.internal.status.InstanceReach;
 import dev.pileus.model.status.MobilityTexts;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
@@ -73,13 +74,13 @@ final class InstanceController {
 
     /// Returns the heading and facts that the inspector and the instance's page share.
     static PlainPage summary(Instance instance, ClusterImage image) {
-        boolean silent = image.member(instance.location()).flatMap(States::silence).isPresent();
+        boolean unknown = InstanceReach.isUnknown(instance, image);
         return new PlainPage(
                 Phrase.verbatim(instance.name()),
-                States.tone(instance, silent),
+                States.tone(instance, unknown),
                 Phrase.of(
                         "inspector.instance.status",
-                        States.name(instance, silent),
+                        States.name(instance, unknown),
                         States.type(instance),
                         instance.location()),
                 facts(instance, image));

@@ -2,10 +2,9 @@ package dev.pileus.desktop.map;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
-import dev.pileus.api.StatusCode;
 import dev.pileus.model.internal.outage.OutageMap;
-import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.internal.state.OwnWork;
+import dev.pileus.model.internal.status.InstanceReach;
 import dev.pileus.model.internal.status.MemberStanding;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.Quorum;
@@ -142,15 +141,9 @@ record CardContent(
             MemberImage member, Collection<Instance> instances, ClusterImage image) {
         boolean known = image.isCurrent(UnreadPart.Part.INSTANCES) && member.answers();
         return instances.stream()
-                .map(instance -> InstanceDot.of(instance, known && !isUnreached(instance, image)));
-    }
-
-    /// Returns whether the status Error only says that the server has not reached the member, which
-    /// may still be listed as Online. Incus and LXD then leave out the instance's configuration.
-    private static boolean isUnreached(Instance instance, ClusterImage image) {
-        return instance.statusCode() == StatusCode.ERROR
-                && (instance.config().isEmpty()
-                        || !new InternalCapabilities(image.server()).reportsFaultyInstances());
+                .map(instance ->
+                        InstanceDot.of(
+                                instance, known && !InstanceReach.isUnreached(instance, image)));
     }
 
     /// Returns the card content for a member and its instances.

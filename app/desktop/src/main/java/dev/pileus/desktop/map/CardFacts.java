@@ -8,6 +8,7 @@ import dev.pileus.model.internal.state.ApartRules;
 import dev.pileus.model.internal.state.InstanceMemory;
 import dev.pileus.model.internal.state.MeasuredUsage;
 import dev.pileus.model.internal.state.MemberMemory;
+import dev.pileus.model.internal.status.InstanceReach;
 import dev.pileus.model.internal.status.WhatIf;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
@@ -148,7 +149,8 @@ final class CardFacts {
                     var all = new ArrayList<>(card.dots());
                     moves.to(card.member()).stream()
                             .flatMap(move -> image.instance(move.instance()).stream())
-                            .forEach(one -> all.add(InstanceDot.of(one, true)));
+                            .map(one -> InstanceDot.of(one, !InstanceReach.isUnreached(one, image)))
+                            .forEach(all::add);
                     var kept =
                             all.stream()
                                     .sorted(

@@ -11,6 +11,7 @@ import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.desktop.wizards.FactTable;
 import dev.pileus.desktop.wizards.FactTable.Fact;
 import dev.pileus.model.internal.state.MemberMemory;
+import dev.pileus.model.internal.status.InstanceReach;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
@@ -68,16 +69,16 @@ public final class MemberTabs {
     }
 
     private List<Node> rows(String member, ClusterImage image, Messages messages) {
-        var silent = States.silent(image).contains(member);
         var rows = new ArrayList<Node>();
         for (var instance : image.instancesOn(member)) {
-            var dot = Widgets.dot(States.tone(instance, silent));
+            boolean unknown = InstanceReach.isUnknown(instance, image);
+            var dot = Widgets.dot(States.tone(instance, unknown));
             var link = new Hyperlink(InstanceKey.of(instance).title());
             link.setOnAction(_ ->
                     context.shell()
                             .selection()
                             .select(new Entity.Instance(instance.project(), instance.name())));
-            var state = Widgets.label(messages.text(States.name(instance, silent)), "quiet-text");
+            var state = Widgets.label(messages.text(States.name(instance, unknown)), "quiet-text");
             var row = Widgets.row(8, dot, link, state);
             rows.add(row);
         }

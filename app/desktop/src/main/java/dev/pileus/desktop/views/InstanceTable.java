@@ -16,6 +16,7 @@ import dev.pileus.model.figures.UsageLog;
 import dev.pileus.model.figures.UsageSample;
 import dev.pileus.model.internal.mobility.Mobility;
 import dev.pileus.model.internal.state.Tags;
+import dev.pileus.model.internal.status.InstanceReach;
 import dev.pileus.model.schedules.SnapshotSettings;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterDefinitions;
@@ -32,7 +33,6 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.Ikon;
@@ -43,7 +43,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 final class InstanceTable implements TableDefinition<InstanceTable.Row> {
     /// A table row: an instance with its addresses, migratability and resource usage.
     ///
-    /// @param silent whether its member does not answer
+    /// @param unknown whether its status is shown as unknown
     /// @param mobility whether it can be migrated, or why not
     /// @param usage empty unless the instance is running and its state is polled; visible rows are
     ///   polled first
@@ -52,7 +52,7 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
             List<String> ipv4,
             List<String> ipv6,
             List<String> tags,
-            boolean silent,
+            boolean unknown,
             Phrase mobility,
             Optional<UsageSample> usage) {
         /// Returns the sum of the given usage metrics; empty if one of them is unknown.
@@ -80,13 +80,13 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
 
         /// Creates a row with the instance's addresses and usage, and drops the rest of its runtime
         /// state.
-        static Row of(Instance instance, boolean silent, Phrase mobility, UsageLog usage) {
+        static Row of(Instance instance, boolean unknown, Phrase mobility, UsageLog usage) {
             return new Row(
                     instance.state() == null ? instance : instance.withState(null),
                     InstanceAddresses.ipv4(instance),
                     InstanceAddresses.ipv6(instance),
                     Tags.of(instance),
-                    silent,
+                    unknown,
                     mobility,
                     instance.state() == null
                             ? Optional.empty()
@@ -105,12 +105,10 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
     /// The cluster data that a row depends on besides its instance; rows are reused only while it
     /// is unchanged.
     ///
-    /// @param silent the members that do not answer
     /// @param failing the members whose last probe has failed
     private record Basis(
             Server server,
             ClusterDefinitions definitions,
-            Set<String> silent,
             Set<String> failing,
             List<ClusterMember> members) {
         static Basis of(ClusterImage image) {
@@ -118,10 +116,6 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
                     image.server(),
                     image.definitions(),
                     States.silent(image),
-                    image.members().stream()
-                            .filter(member -> member.reachability().hasFailed())
-                            .map(MemberImage::name)
-                            .collect(Collectors.toSet()),
                     image.members().stream().map(MemberImage::member).toList());
         }
     }
@@ -153,11 +147,11 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
     public List<Column<Row>> columns() {
         return List.of(
                 Column.<Row>of("name", row -> row.instance().name())
-                        .dotted(row -> States.tone(row.instance(), row.silent())),
+                        .dotted(row -> States.tone(row.instance(), row.unknown())),
                 Column.word(
                         "status",
-                        row -> States.name(row.instance(), row.silent()),
-                        row -> row.instance().status()),
+                        row -> States.name(row.instance(), row.unknown()),
+                        row -> row.unknown() ? "Unknown" : row.instance().status()),
                 Column.of("location", row -> row.instance().location()),
                 Column.of("ipv4", row -> String.join(", ", row.ipv4())),
                 Column.<Row>of("ipv6", row -> String.join(", ", row.ipv6())).spare(),
@@ -225,11 +219,11 @@ final class InstanceTable implements TableDefinition<InstanceTable.Row> {
         var fresh = new ArrayList<Row>(image.instances().size());
         for (var instance : image.instances()) {
             int index = fresh.size();
-            boolean silent = now.silent().contains(instance.location());
             if (index < reusable.size() && reusable.get(index).shows(instance)) {
                 fresh.add(reusable.get(index));
             } else {
-                fresh.add(Row.of(instance, silent, mobility.of(instance), usage.get()));
+                boolean unknown = InstanceReach.isUnknown(instance, image);
+                fresh.add(Row.of(instance, unknown, mobility.of(instance), usage.get()));
             }
         }
         basis = now;
