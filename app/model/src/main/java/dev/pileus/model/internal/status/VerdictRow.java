@@ -53,21 +53,16 @@ public record VerdictRow(Phrase title, Answer answer, Phrase ground, Optional<In
                 .ifPresent(state ->
                         rows.add(row("run", Answer.WAIT, Phrase.of("services.run", state))));
         var database = verdict.database();
-        rows.add(
-                row(
-                        "database",
-                        database.answer(),
-                        new Phrase.Told(messages ->
-                                RebootWords.grounds(
-                                        new SafeToReboot(
-                                                database.answer(),
-                                                database.grounds(),
-                                                verdict.quorum()),
-                                        messages))));
+        // The ground of an offline member speaks of its instances, not of the database.
+        boolean offline = database.grounds().contains(new Ground.MemberOffline());
+        if (!offline) {
+            var grounds = new Phrase.Told(messages -> databaseGrounds(verdict, messages));
+            rows.add(row("database", database.answer(), grounds));
+        }
         var instances = verdict.instances();
         if (instances.grounds().isEmpty()) {
             rows.add(row("instances", instances.answer(), Phrase.of("services.noInstances")));
-        } else if (!instances.equals(database)) {
+        } else if (offline || !instances.equals(database)) {
             var grounds = new Phrase.Told(messages -> instanceGrounds(verdict, messages));
             rows.add(row("instances", instances.answer(), grounds));
         }
@@ -84,6 +79,13 @@ public record VerdictRow(Phrase title, Answer answer, Phrase ground, Optional<In
         }
         rows.sort(Comparator.comparing(VerdictRow::answer, MemberVerdict.SEVERITY.reversed()));
         return rows;
+    }
+
+    private static String databaseGrounds(MemberVerdict verdict, Messages messages) {
+        var database = verdict.database();
+        return RebootWords.grounds(
+                new SafeToReboot(database.answer(), database.grounds(), verdict.quorum()),
+                messages);
     }
 
     /// Leaves out the instances that stop or are deleted, which are effects with lines of their
