@@ -7,6 +7,7 @@ import dev.pileus.model.figures.Figure;
 import dev.pileus.model.figures.UsageSample;
 import dev.pileus.model.internal.usage.UsageHistory;
 import dev.pileus.model.internal.usage.UsageMark;
+import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Subject;
@@ -72,6 +73,7 @@ final class UsageCharts {
         boolean member = subject instanceof Entity.Member;
         var instances = member ? image.instancesOn(subject.name()) : image.instancesOf(subject);
         boolean running = instances.stream().anyMatch(Instance::isUp);
+        boolean silent = member && States.silent(image).contains(subject.name());
         var capacity = UsageHistory.capacity(image, subject);
         cpu.showLoad(member);
         for (var chart : charts) {
@@ -81,7 +83,9 @@ final class UsageCharts {
                     own.samples().size() < ENOUGH_TRIES
                             ? "figures.measuring"
                             : "figures.unreported";
-            if (!running && (ofMetrics || !member)) {
+            if (silent) {
+                whyEmpty = "figures.silent";
+            } else if (!running && (ofMetrics || !member)) {
                 whyEmpty = whyIdle(instances, member);
             }
             var drawn = member ? own : own.interrupted(marks);

@@ -6,6 +6,7 @@ import dev.pileus.desktop.Desktop;
 import dev.pileus.desktop.SampleCluster;
 import dev.pileus.desktop.SampleConsole;
 import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.inspector.DetailPage;
 import dev.pileus.desktop.theme.Look;
 import dev.pileus.desktop.theme.Theme;
 import dev.pileus.desktop.theme.internal.Widgets;
@@ -22,7 +23,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import javafx.scene.Parent;
 import javafx.scene.Scene;
+import javafx.scene.control.Label;
 import javafx.scene.layout.Pane;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -72,6 +75,35 @@ class UsageChartIT {
             console.robot().moveTo(console.middleOf("#usage-cpu .usage-pause"));
             assertThat(console.says("30%")).isFalse();
         }
+    }
+
+    @Test
+    void anOfflineMemberIsNamedAsTheCauseOfEmptyCharts() {
+        Desktop.act(() -> {
+            var charts = inspectorCharts(new Entity.Member("node6"), Map.of());
+
+            assertThat(charts.lookupAll("#usage-memory .quiet-text"))
+                    .map(label -> ((Label) label).getText())
+                    .containsExactly("The member does not answer.");
+        });
+    }
+
+    /// Lays out the charts of ten equal samples, with the width of the inspector.
+    private Parent inspectorCharts(Entity subject, Map<Figure, Double> values) {
+        var now = Desktop.CLOCK.instant();
+        var samples =
+                IntStream.range(0, 10)
+                        .mapToObj(i -> new UsageSample(now.minusSeconds(270 - 30L * i), values))
+                        .toList();
+        var charts = new UsageCharts(subject, false, new Messages(Language.ENGLISH, Desktop.CLOCK));
+        var page = DetailPage.of(charts.node());
+        page.setFitToHeight(true);
+        new Look(Theme.LIGHT, Language.ENGLISH).dress(new Scene(page, 360, 600), lifetime);
+        charts.showRecent(
+                UsageHistory.recent(samples, now), List.of(), SampleCluster.image(), List.of());
+        page.applyCss();
+        page.layout();
+        return page;
     }
 
     @Test
