@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.desktop.Desktop;
 import dev.pileus.desktop.SampleCluster;
 import dev.pileus.desktop.SampleConsole;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.inspector.DetailPage;
 import dev.pileus.desktop.theme.Look;
@@ -86,6 +87,16 @@ class UsageChartIT {
                     .map(label -> ((Label) label).getText())
                     .containsExactly("The member does not answer.");
         });
+    }
+
+    @Test
+    void keepsAReadableHeightWhereNotAllChartsFit() {
+        var values = Map.of(Figure.CPU, 0.4, Figure.MEMORY, 3e9);
+        var charts = FxThread.ask(() -> inspectorCharts(new Entity.Member("node1"), values));
+        Desktop.photograph(charts.getScene(), "usage-narrow");
+
+        var ground = FxThread.ask(() -> charts.lookup("#usage-cpu .usage-ground"));
+        assertThat(ground.getLayoutBounds().getHeight()).isGreaterThan(120);
     }
 
     /// Lays out the charts of ten equal samples, with the width of the inspector.
