@@ -133,6 +133,7 @@ final class OpenCluster implements AutoCloseable {
         var changes = new MemberChanges(context);
         var leftStopped = new LeftStopped(shell, shown, tasks, changes::startAgain, lifetime);
         var joins = new JoinActions(context, new InvitationService(context), services.connector());
+        shown.readJoinsFrom(joins::joining, lifetime);
         map =
                 new MapView(
                         shell,

@@ -59,7 +59,7 @@ public final class EntitySource implements SearchSource {
     /// Returns a search source for the open cluster's members, instances, groups, pools, networks,
     /// images, profiles and projects.
     public static EntitySource of(Shell shell, ShownCluster cluster) {
-        return new EntitySource(shell, messages -> things(cluster.image().get(), messages));
+        return new EntitySource(shell, messages -> things(cluster, messages));
     }
 
     /// A searchable entity, with the name that is matched and the detail text of its hit.
@@ -120,7 +120,8 @@ public final class EntitySource implements SearchSource {
         return scan.ranking.stream();
     }
 
-    private static Stream<Thing> things(ClusterImage image, Messages messages) {
+    private static Stream<Thing> things(ShownCluster cluster, Messages messages) {
+        var image = cluster.image().get();
         var members =
                 image.members().stream()
                         .map(member ->
@@ -139,12 +140,14 @@ public final class EntitySource implements SearchSource {
                 image.groups().stream()
                         .map(group ->
                                 new Thing(new Entity.Group(group.name()), group.description()));
+        var joins = cluster.expected();
+        var now = messages.moments().now();
         var expected =
-                ExpectedMember.of(image).stream()
+                joins.all().stream()
                         .map(member ->
                                 new Thing(
                                         new Entity.ExpectedMember(member.name()),
-                                        messages.text("map.expected.waiting")));
+                                        messages.text(joins.state(member, now))));
         var resources = ResourceViews.ALL.stream().flatMap(view -> resources(view, image));
         return Stream.of(members, instances, groups, expected, resources).flatMap(things -> things);
     }

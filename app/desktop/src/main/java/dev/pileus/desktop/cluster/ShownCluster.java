@@ -2,12 +2,15 @@ package dev.pileus.desktop.cluster;
 
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.model.internal.join.ExpectedMembers;
+import dev.pileus.model.join.ExpectedMember;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.beans.property.BooleanProperty;
@@ -28,6 +31,7 @@ public final class ShownCluster {
     private final ShownHosts hosts = new ShownHosts(image.getReadOnlyProperty());
     private final InstanceStates states =
             new InstanceStates(image.getReadOnlyProperty(), hosts::want);
+    private Supplier<List<ExpectedMember>> joining = List::of;
 
     /// Returns the current cluster state, which changes only on the FX thread;
     /// [ClusterImage#nothing()] until the first update arrives.
@@ -45,6 +49,17 @@ public final class ShownCluster {
         failed.set(
                 Stream.concat(failed.get().stream(), instances.stream())
                         .collect(Collectors.toSet()));
+    }
+
+    /// Returns the servers that are expected to join, with those that this window is joining.
+    public ExpectedMembers expected() {
+        return new ExpectedMembers(image.get(), joining.get());
+    }
+
+    /// Sets the source of the servers that this window is joining, until the connection ends.
+    public void readJoinsFrom(Supplier<List<ExpectedMember>> source, Lifetime connection) {
+        joining = source;
+        connection.atEnd(() -> joining = List::of);
     }
 
     /// Returns whether the view on the screen explains an outage, which then needs no notice.

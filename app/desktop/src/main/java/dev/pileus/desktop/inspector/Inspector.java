@@ -89,7 +89,15 @@ public final class Inspector implements Content {
     public Node open(Messages messages, Lifetime lifetime) {
         var place = new StackPane();
         var book =
-                new PageBook(shell, messages, tasks, tabs, openTab, lifetime, place.getChildren());
+                new PageBook(
+                        shell,
+                        cluster,
+                        messages,
+                        tasks,
+                        tabs,
+                        openTab,
+                        lifetime,
+                        place.getChildren());
         var inspected =
                 shell.views()
                         .page()

@@ -2,6 +2,8 @@ package dev.pileus.desktop.inspector;
 
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
+import dev.pileus.desktop.cluster.ShownCluster;
+import dev.pileus.desktop.content.PlainPage;
 import dev.pileus.desktop.inspector.DetailPage.DetailTab;
 import dev.pileus.desktop.resource.ResourceViews;
 import dev.pileus.desktop.shell.Shell;
@@ -24,6 +26,7 @@ import javafx.scene.layout.Pane;
 /// Opens the inspector page for the selected entity, one at a time, and keeps it up to date.
 final class PageBook {
     private final Shell shell;
+    private final ShownCluster cluster;
     private final Messages messages;
     private final Tasks tasks;
     private final List<DetailTab> tabs;
@@ -40,6 +43,7 @@ final class PageBook {
     ///   entities
     PageBook(
             Shell shell,
+            ShownCluster cluster,
             Messages messages,
             Tasks tasks,
             List<DetailTab> tabs,
@@ -47,6 +51,7 @@ final class PageBook {
             Lifetime lifetime,
             List<Node> place) {
         this.shell = shell;
+        this.cluster = cluster;
         this.messages = messages;
         this.tasks = tasks;
         this.tabs = tabs;
@@ -153,8 +158,14 @@ final class PageBook {
         place.add(Screens.INSPECTOR_PLAIN.open(messages, controller));
         reader =
                 image ->
-                        PlainPages.of(entity, image)
+                        plainPage(entity, image)
                                 .ifPresentOrElse(controller::show, () -> forget(image));
+    }
+
+    private Optional<PlainPage> plainPage(Subject entity, ClusterImage image) {
+        return entity instanceof Entity.ExpectedMember(var name)
+                ? PlainPages.ofExpected(name, cluster.expected(), messages.moments().now())
+                : PlainPages.of(entity, image);
     }
 
     private void forget(ClusterImage image) {

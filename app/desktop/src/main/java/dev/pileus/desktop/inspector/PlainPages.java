@@ -9,6 +9,7 @@ import dev.pileus.desktop.cluster.ClusterCertificate;
 import dev.pileus.desktop.content.Fact;
 import dev.pileus.desktop.content.PlainPage;
 import dev.pileus.desktop.resource.ResourceViews;
+import dev.pileus.model.internal.join.ExpectedMembers;
 import dev.pileus.model.internal.warnings.WarningGroup;
 import dev.pileus.model.join.ExpectedMember;
 import dev.pileus.model.operations.OperationWork;
@@ -19,6 +20,7 @@ import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -40,11 +42,6 @@ final class PlainPages {
                             .filter(certificate -> certificate.fingerprint().equals(fingerprint))
                             .findFirst()
                             .map(PlainPages::of);
-            case Entity.ExpectedMember(var name) ->
-                    ExpectedMember.of(image).stream()
-                            .filter(expected -> expected.name().equals(name))
-                            .findFirst()
-                            .map(PlainPages::of);
             case Entity.Operation(var id) ->
                     image.operations().stream()
                             .filter(operation -> operation.id().equals(id))
@@ -57,6 +54,11 @@ final class PlainPages {
                                     several.all().stream().map(Subject::name).toList()));
             default -> ResourceViews.of(entity).flatMap(view -> view.pageOf(entity, image));
         };
+    }
+
+    /// Returns the page of a server; empty if it is not expected to join.
+    static Optional<PlainPage> ofExpected(String name, ExpectedMembers expected, Instant now) {
+        return expected.named(name).map(server -> of(server, expected.state(server, now)));
     }
 
     private static PlainPage several(int count, List<String> names) {
@@ -146,12 +148,12 @@ final class PlainPages {
                         Fact.of("inspector.description", certificate.description())));
     }
 
-    private static PlainPage of(ExpectedMember expected) {
+    private static PlainPage of(ExpectedMember expected, Phrase state) {
         var token = expected.token();
         return new PlainPage(
                 Phrase.verbatim(expected.name()),
                 Tone.NEUTRAL,
-                Phrase.of(token.isPresent() ? "map.expected.waiting" : "map.expected.joining"),
+                state,
                 List.of(
                         Fact.of("inspector.domain", expected.failureDomain()),
                         Fact.of("inspector.groups", joined(expected.groups())),

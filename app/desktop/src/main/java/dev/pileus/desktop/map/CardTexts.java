@@ -1,7 +1,6 @@
 package dev.pileus.desktop.map;
 
 import dev.pileus.api.MemberStatus;
-import dev.pileus.model.internal.state.JoinTimes;
 import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.join.ExpectedMember;
 import dev.pileus.model.plan.FailureImpact;
@@ -11,7 +10,6 @@ import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.MemberImage.MemberLoad;
 import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.text.Messages;
-import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -98,20 +96,6 @@ final class CardTexts {
                 .filter(left -> !left.isNegative())
                 .map(left -> messages.text("map.expected.left", messages.moments().duration(left)))
                 .orElse("");
-    }
-
-    String state(ExpectedMember member, ClusterImage image) {
-        var stalled = JoinTimes.stalledSince(image, member.name(), messages.moments().now());
-        if (member.token().isEmpty() && stalled.isPresent()) {
-            return messages.text(Phrase.of("map.expected.stalled", stalled.get()));
-        }
-        return messages.text(
-                member.token()
-                        .map(token ->
-                                token.expiresAt().isBefore(messages.moments().now())
-                                        ? "map.expected.expired"
-                                        : "map.expected.waiting")
-                        .orElse("map.expected.joining"));
     }
 
     /// Returns the symbol of a database role; empty for other roles.

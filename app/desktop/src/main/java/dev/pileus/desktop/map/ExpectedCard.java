@@ -3,13 +3,12 @@ package dev.pileus.desktop.map;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.model.internal.join.ExpectedMembers;
 import dev.pileus.model.join.ExpectedMember;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Messages;
 import java.util.List;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.layout.FlowPane;
@@ -35,11 +34,8 @@ final class ExpectedCard extends VBox {
         var entity = new Entity.ExpectedMember(member.name());
         var name = Widgets.label(member.name(), "member-name");
         var left = Widgets.label(texts.timeLeft(member), "member-address");
-        var progress =
-                own.contains(member)
-                        ? messages.text("map.expected.joining")
-                        : texts.state(member, image);
-        var state = Widgets.wrapped(progress, "expected-state");
+        var progress = new ExpectedMembers(image, own).state(member, messages.moments().now());
+        var state = Widgets.wrapped(messages.text(progress), "expected-state");
         var heading = Widgets.row(8, name, Widgets.gap(), left);
         var buttons = new FlowPane(10, 0);
         var offers = actions.offeredFor(entity);
@@ -58,14 +54,9 @@ final class ExpectedCard extends VBox {
         setAccessibleText(member.name() + ". " + state.getText() + ". " + left.getText());
     }
 
-    /// Returns the servers that get a card. Those that this window is joining replace the entries
-    /// of their tokens, which tell no placement.
+    /// Returns the servers that get a card.
     static List<ExpectedMember> members(ClusterImage image, List<ExpectedMember> own) {
-        var byName = new TreeMap<String, ExpectedMember>();
-        Stream.concat(ExpectedMember.of(image).stream(), own.stream())
-                .filter(server -> image.member(server.name()).isEmpty())
-                .forEach(server -> byName.put(server.name(), server));
-        return List.copyOf(byName.values());
+        return new ExpectedMembers(image, own).all();
     }
 
     /// Returns whether another node is a card with the same text and actions.

@@ -1,0 +1,65 @@
+package dev.pileus.desktop.map;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.desktop.Desktop;
+import dev.pileus.desktop.SampleCluster;
+import dev.pileus.desktop.SampleConsole;
+import dev.pileus.desktop.base.FxThread;
+import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.desktop.cluster.ShownCluster;
+import dev.pileus.desktop.search.Search.SearchHit;
+import dev.pileus.model.join.ExpectedMember;
+import dev.pileus.model.store.Entity;
+import dev.pileus.model.text.Phrase;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/// What the views beside the map say of a server that this window is joining.
+@ExtendWith(Desktop.class)
+class OwnJoinIT {
+    private final ExpectedMember own =
+            new ExpectedMember("node7", "rack-a", List.of("default"), Optional.empty());
+    private final Lifetime connection = new Lifetime();
+
+    @Test
+    void theJoinReplacesItsTokenUntilTheConnectionEnds() {
+        var cluster = FxThread.ask(ShownCluster::new);
+        cluster.show(MapSamples.expecting("node7"));
+
+        Desktop.act(() -> cluster.readJoinsFrom(() -> List.of(own), connection));
+        assertThat(states(cluster)).containsExactly(Phrase.of("map.expected.joining"));
+
+        Desktop.act(connection::close);
+        assertThat(states(cluster)).containsExactly(Phrase.of("map.expected.waiting"));
+    }
+
+    @Test
+    void theSearchAndTheInspectorSayThatItIsJoining(@TempDir Path settings) {
+        try (var console = SampleConsole.usual(settings)) {
+            var shell = console.shell();
+            Desktop.act(() -> console.cluster().readJoinsFrom(() -> List.of(own), connection));
+            console.show(MapSamples.expecting("node7"));
+
+            assertThat(FxThread.ask(() -> shell.search().find("node7", shell.messages().get())))
+                    .map(SearchHit::detail)
+                    .contains("It is joining")
+                    .doesNotContain("Waiting for it to join");
+
+            Desktop.act(() -> shell.selection().select(new Entity.ExpectedMember("node7")));
+            Desktop.settle();
+            assertThat(console.saidIn(".inspector")).contains("It is joining", "rack-a");
+        }
+    }
+
+    private static List<Phrase> states(ShownCluster cluster) {
+        var expected = FxThread.ask(cluster::expected);
+        return expected.all().stream()
+                .map(server -> expected.state(server, SampleCluster.NOW))
+                .toList();
+    }
+}
