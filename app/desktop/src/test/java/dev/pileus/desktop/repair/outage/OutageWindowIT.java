@@ -191,6 +191,30 @@ class OutageWindowIT {
         assertThat(console.shows("#diagnosis-repair")).isFalse();
     }
 
+    @Test
+    void advisesStartingTheMembersWhereNoHostCanBeAsked() {
+        var asked = evidence();
+        var portsOnly =
+                asked.members().stream()
+                        .map(member ->
+                                MemberReading.unasked(member.member(), asked.roster())
+                                        .with(port(PortReading.State.SILENT))
+                                        .completed())
+                        .toList();
+        console.show(DOWN);
+        answers.add(
+                ClusterDiagnosis.of(
+                        new ClusterEvidence(
+                                asked.roster(), portsOnly, Optional.empty(), SampleCluster.NOW),
+                        true));
+        console.awaitClickable("#outage-others");
+
+        console.click("#outage-others");
+
+        assertThat(String.join("\n", console.saidIn("#diagnosis")))
+                .containsSubsequence("First try to bring the members back", "Repair the database…");
+    }
+
     private void inspect(String name, String selector) {
         console.photograph(name);
         console.assertNothingCut(selector);
