@@ -11,7 +11,6 @@ import dev.pileus.desktop.search.SearchQuery;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.model.internal.state.Tags;
-import dev.pileus.model.join.ExpectedMember;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;

@@ -54,11 +54,6 @@ final class ExpectedCard extends VBox {
         setAccessibleText(member.name() + ". " + state.getText() + ". " + left.getText());
     }
 
-    /// Returns the servers that get a card.
-    static List<ExpectedMember> members(ClusterImage image, List<ExpectedMember> own) {
-        return new ExpectedMembers(image, own).all();
-    }
-
     /// Returns whether another node is a card with the same text and actions.
     boolean isLike(Node other) {
         return other instanceof ExpectedCard card

@@ -7,6 +7,7 @@ import dev.pileus.desktop.map.MapActions.TrayProgress;
 import dev.pileus.desktop.theme.Icons;
 import dev.pileus.desktop.theme.Look;
 import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.model.internal.join.ExpectedMembers;
 import dev.pileus.model.internal.state.Restarts;
 import dev.pileus.model.internal.status.DatabaseClients;
 import dev.pileus.model.internal.status.WhatIf;
@@ -256,7 +257,7 @@ public final class MapController {
         cards.replaceAll((_, card) -> card.marking(failed));
         facts = new CardFacts(image, moves.orRunning(image), texts);
         impacts = FailureMarks.ofDomains(image);
-        expected = ExpectedCard.members(image, actions.joining());
+        expected = new ExpectedMembers(image, actions.joining()).all();
         groupNames = image.groups().stream().map(group -> group.name()).toList();
         underway = actions.underway();
         boolean isAlone = image.isRead() && !image.cluster().enabled();
