@@ -52,11 +52,13 @@ public record FormKey(
     }
 
     static FormKey of(ConfigOptions.ConfigOption option) {
+        // What a server fills in at a creation does not apply to a key that is unset afterwards.
+        var usual = option.usual().replaceFirst("(^-)? ?\\(initial value on creation.*", "");
         return new FormKey(
                 option.key(),
                 Phrase.verbatim(option.key()),
                 option.type(),
-                option.usual(),
+                usual,
                 option.summary(),
                 List.of(),
                 new Reach("", "", option.perMember()));

@@ -58,10 +58,7 @@ public final class KeyMetadata {
     }
 
     private static FormKey key(String name, JsonNode told) {
-        // What a server fills in at a creation does not apply to a key that is unset afterwards.
-        var usual =
-                text(told, text(told, "default").isEmpty() ? "defaultdesc" : "default")
-                        .replaceFirst(" ?\\(initial value on creation.*", "");
+        var usual = text(told, text(told, "default").isEmpty() ? "defaultdesc" : "default");
         return new FormKey(
                 name,
                 Phrase.verbatim(name),

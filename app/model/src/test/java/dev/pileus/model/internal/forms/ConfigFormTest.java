@@ -14,6 +14,8 @@ import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.internal.resource.FieldChange;
 import dev.pileus.model.internal.resource.SharedConfig.Field;
+import dev.pileus.model.plan.Scene;
+import dev.pileus.model.plan.Software;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
@@ -193,10 +195,13 @@ class ConfigFormTest {
                             "`false`(initial value on creation if `ipv4.address` is set to `auto`: `true`)"}}
                         ]}}}}
                         """);
+        var cluster = Scene.of(Software.INCUS_NEWEST, "m1").bridge("br0", Map.of()).image();
+        var bridge = FormTarget.of(new Entity.Network("default", "br0")).orElseThrow();
 
-        assertThat(incus7.keys("network_bridge"))
-                .extracting(FormKey::usual)
-                .containsExactly("", "false");
+        var catalog = new FormCatalog(bridge, incus7, cluster);
+
+        assertThat(catalog.key("ipv4.nat").usual()).isEqualTo("false");
+        assertThat(catalog.key("ipv4.address").usual()).isEmpty();
     }
 
     private static KeyMetadata metadata(String json) {
