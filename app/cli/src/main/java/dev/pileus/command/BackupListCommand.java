@@ -4,7 +4,6 @@ import dev.pileus.api.Json;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.backup.worth.BackupWorth;
 import dev.pileus.model.text.Messages;
-import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -54,7 +53,7 @@ final class BackupListCommand extends ConsoleCommand {
             backups.forEach(backup -> describe(backup, worth, entries.addObject(), messages));
             invocation.out().println(Printable.line(document.toString()));
         } else if (backups.isEmpty()) {
-            invocation.println(Phrase.of("backup.none", from));
+            invocation.println(BackupLocationOptions.whyEmpty(folder, from));
         } else if (id.isEmpty()) {
             var heads =
                     Stream.of(

@@ -4,9 +4,11 @@ import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.internal.backup.location.BackupStores;
 import dev.pileus.model.internal.backup.restore.BackupLocation;
 import dev.pileus.model.internal.backup.store.BackupFolder;
+import dev.pileus.model.internal.backup.store.BackupManifest;
 import dev.pileus.model.internal.backup.store.BackupStore;
 import dev.pileus.model.internal.backup.store.StoreException;
 import dev.pileus.model.text.Phrase;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -58,6 +60,14 @@ final class BackupLocationOptions {
             throw new CommandFailure(Phrase.of("backup.folder.prefix", store.location()));
         }
         return store;
+    }
+
+    /// Says that a store lists no backups, or that it is the folder of one.
+    static Phrase whyEmpty(BackupStore store, String typed) {
+        return store instanceof BackupFolder folder
+                        && Files.exists(folder.path().resolve(BackupManifest.FILE))
+                ? Phrase.of("backup.none.single", typed)
+                : Phrase.of("backup.none", typed);
     }
 
     /// Leaves `..` in a folder's path to the system, since it may follow a link.

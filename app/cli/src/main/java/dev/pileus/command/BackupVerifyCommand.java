@@ -39,7 +39,7 @@ final class BackupVerifyCommand extends ConsoleCommand {
                                 .map(id -> folder.read(id, invocation.clock().instant()))
                                 .toList();
         if (backups.isEmpty()) {
-            throw new CommandFailure(Phrase.of("backup.none", from));
+            throw new CommandFailure(BackupLocationOptions.whyEmpty(folder, from));
         }
         long failed = backups.stream().filter(backup -> !verify(backup, invocation)).count();
         if (failed > 0) {

@@ -132,6 +132,17 @@ class BackupFolderCommandsTest {
     }
 
     @Test
+    void doesNotCallTheFolderOfOneBackupEmpty() {
+        for (var command : List.of("list", "verify")) {
+            var result =
+                    InProcessCommand.in(folder.resolve("config"))
+                            .run("backup", command, "--from=" + backup);
+
+            assertThat(result.out() + result.err()).contains("is the folder of one backup");
+        }
+    }
+
+    @Test
     void listsBackupsWithoutTheirConfiguration() {
         assertThat(run("list").out()).containsPattern(ID + " +Complete +prod +everything +1 +3 B");
         assertThat(run("list", "latest").out()).contains("default/web", "is complete");
