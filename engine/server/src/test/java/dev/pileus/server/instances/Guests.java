@@ -122,17 +122,21 @@ record Guests(PileusCluster cluster) {
         return found;
     }
 
-    /// Everything about the files below a folder: kind, owner, mode, links, attributes, content.
+    /// Everything about the files below a folder: kind, owner, mode, links, attributes, content. Of
+    /// an instance's folder, leaves out the record that each member writes anew, and thus the time
+    /// of the folder itself.
     static String census(Path folder) {
         return Command.of(
                         "sh",
                         "-c",
                         """
                         cd "$0"
+                        if [ -d rootfs ]; then top=. record=./backup.yaml; else top=- record=-; fi
                         # btrfs counts no links of directories
-                        find . -type d -printf '%P %y %m %U:%G %T@\\n' \\
+                        find . -path $record -o -path $top -printf '%y %m %U:%G\\n' \\
+                            -o -type d -printf '%P %y %m %U:%G %T@\\n' \\
                             -o -printf '%P %y %m %U:%G %n %l %T@\\n' | LC_ALL=C sort
-                        find . -type f -exec sha256sum {} + | LC_ALL=C sort
+                        find . -type f ! -path $record -exec sha256sum {} + | LC_ALL=C sort
                         getfattr --recursive --no-dereference --dump --match=- .\
                         """,
                         folder.toString())
