@@ -264,6 +264,7 @@ class NetworksIT {
             window.revive(cluster, "m3");
             window.dismissNotices();
             window.act("definition.finish", new Entity.Network("default", "late"));
+            window.awaitSaid("The servers have not kept the settings of this page.");
             window.click("#wizard-next");
             await("the members").atMost(TIMEOUT).until(() -> window.shows("#member-grid"));
             window.click("#wizard-next");

@@ -186,6 +186,9 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
         if (isErrored()) {
             return form.note(Phrase.of("definitions.settings.kept")).node();
         }
+        if (begun.filter(known -> known.config().isEmpty()).isPresent()) {
+            form.verdict(Tone.CAUTION, Phrase.of("definitions.settings.lost"), Phrase.verbatim(""));
+        }
         form.block(begun.isPresent() ? descriptionField(form) : identity(form));
         settings.addTo(form, shown);
         return form.node();

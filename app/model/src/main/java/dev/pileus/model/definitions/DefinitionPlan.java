@@ -91,9 +91,10 @@ public record DefinitionPlan(
         return List.of(wanted.name(), silent.size(), wanted.type(), lacksNat() ? 1 : 0);
     }
 
-    /// Returns whether it is a bridge with a given subnet, for which servers leave NAT off.
+    /// Returns whether it creates a bridge with a given subnet, for which servers leave NAT off.
     private boolean lacksNat() {
-        return wanted.type().equals("bridge")
+        return silent.isEmpty()
+                && wanted.type().equals("bridge")
                 && wanted.config().getOrDefault("ipv4.address", "").contains("/")
                 && !Flags.isOn(wanted.config().getOrDefault("ipv4.nat", ""));
     }

@@ -70,6 +70,15 @@ class BridgeSubnetsTest {
         assertThat(subtitle(create("bridge", "ipv4.address", "auto"))).doesNotContain("NAT");
     }
 
+    @Test
+    void theReviewOfADefinitionSaysThatItStoresNoAddress() {
+        scene.status("Offline", "m3").silent("m3");
+
+        assertThat(subtitle(create("bridge", "ipv4.address", "10.0.2.1/24")))
+                .contains("do not store the settings of the first page")
+                .doesNotContain("NAT");
+    }
+
     private String subtitle(ChangeRequest request) {
         return Requests.reviewed(request, PlanFacts.of(scene.image(), ""))
                 .sheet(ENGLISH)
