@@ -22,7 +22,7 @@ import java.util.Optional;
 import javafx.fxml.FXML;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
-import javafx.scene.layout.HBox;
+import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
@@ -38,7 +38,7 @@ final class InstanceController {
     @FXML private VBox silence;
     @FXML private Label silenceTitle;
     @FXML private VBox facts;
-    @FXML private HBox buttons;
+    @FXML private Pane buttons;
     @FXML private Label note;
 
     private Facts lines;

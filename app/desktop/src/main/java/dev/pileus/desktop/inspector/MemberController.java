@@ -34,7 +34,6 @@ import javafx.fxml.FXML;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.ProgressBar;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
@@ -68,7 +67,7 @@ final class MemberController {
     @FXML private VBox failure;
     @FXML private Label failureVerdict;
     @FXML private Label failureText;
-    @FXML private HBox buttons;
+    @FXML private Pane buttons;
     @FXML private Label note;
 
     private Facts lines;

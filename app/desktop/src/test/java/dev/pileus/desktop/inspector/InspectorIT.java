@@ -7,8 +7,11 @@ import dev.pileus.desktop.Desktop;
 import dev.pileus.desktop.SampleActions;
 import dev.pileus.desktop.SampleCluster;
 import dev.pileus.desktop.SampleConsole;
+import dev.pileus.desktop.actions.Action;
+import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.text.Phrase;
 import dev.pileus.testkit.Slow;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,6 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
 @ExtendWith(Desktop.class)
 @Slow
@@ -142,6 +146,32 @@ class InspectorIT {
         console.robot().push(KeyCode.E);
         assertThat(actions.done()).isEmpty();
         assertThat(console.shows(".notice")).isTrue();
+    }
+
+    @Test
+    void wrapsButtonsThatDoNotFitInOneRow() {
+        var titles = List.of("Edit configuration", "Take a snapshot…", "スナップショットを作成…");
+        for (var title : titles) {
+            var action =
+                    Action.of(
+                            "long" + titles.indexOf(title),
+                            Phrase.verbatim(title),
+                            MaterialDesignP.PLUS,
+                            _ -> true,
+                            _ -> {});
+            Desktop.act(() -> console.shell().actions().add(action, new Lifetime()));
+        }
+
+        for (var entity :
+                List.<Entity>of(
+                        new Entity.Group("gpu"),
+                        new Entity.Member("node6"),
+                        new Entity.Instance("default", "batch-01"))) {
+            select(entity);
+            assertThat(console.saidIn(".inspector-buttons")).containsAll(titles);
+            console.assertNothingCut(".inspector-buttons");
+        }
+        console.photograph("inspector-wrapped");
     }
 
     @Test
