@@ -32,7 +32,6 @@ import dev.pileus.model.cloud.LookupSource;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.internal.scriptlet.ScriptletGuard;
 import dev.pileus.model.sandbox.SandboxProgram;
-import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -198,9 +197,7 @@ final class Console {
         shell.activity().set(Optional.of(activity));
         new ClusterViews(shell, cluster, settings).add(lifetime);
         shell.search().add(EntitySource.of(shell, cluster), lifetime);
-        // An open search gains the parts of the cluster as they arrive.
-        lifetime.follow(cluster.image().map(ClusterImage::isRead), _ -> shell.search().tellNews());
-        lifetime.follow(cluster.image().map(ClusterImage::pending), _ -> shell.search().tellNews());
+        lifetime.follow(cluster.image(), _ -> shell.search().tellNews());
         shell.search()
                 .add(
                         new OtherClusters(

@@ -64,8 +64,12 @@ final class SearchField {
         }
     }
 
-    /// Keeps the hit that the user has moved to, so that Enter does not run another.
+    /// Repeats an open search. Keeps the hit that the user has moved to, so that Enter does not run
+    /// another.
     private void findAgain() {
+        if (!hits.isVisible()) {
+            return;
+        }
         var selection = hits.getSelectionModel();
         var chosen = selection.getSelectedIndex() > 0 ? selection.getSelectedItem() : null;
         find();

@@ -15,6 +15,7 @@ import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +54,25 @@ class OwnJoinIT {
             Desktop.act(() -> shell.selection().select(new Entity.ExpectedMember("node7")));
             Desktop.settle();
             assertThat(console.saidIn(".inspector")).contains("It is joining", "rack-a");
+        }
+    }
+
+    @Test
+    void anOpenSearchFindsTheMemberOnceItHasJoined(@TempDir Path settings) {
+        var joining = new ExpectedMember("node5", "rack-a", List.of(), Optional.empty());
+        try (var console = SampleConsole.usual(settings)) {
+            Desktop.act(() -> console.cluster().readJoinsFrom(() -> List.of(joining), connection));
+            console.show(SampleCluster.without("node5"));
+            console.robot().push(KeyCode.CONTROL, KeyCode.K).write("node5");
+            Desktop.settle();
+            assertThat(console.saidIn("#search-hits")).contains("It is joining");
+
+            console.show(SampleCluster.image());
+
+            assertThat(console.saidIn("#search-hits")).doesNotContain("It is joining");
+            console.robot().push(KeyCode.ENTER);
+            assertThat(FxThread.ask(console.shell().selection().entity()::get))
+                    .contains(new Entity.Member("node5"));
         }
     }
 
