@@ -6,13 +6,18 @@ import dev.pileus.desktop.Desktop;
 import dev.pileus.desktop.SampleConsole;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
+import dev.pileus.desktop.theme.Look;
+import dev.pileus.desktop.theme.Theme;
+import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import javafx.scene.Node;
+import javafx.scene.Scene;
 import javafx.scene.control.Label;
 import javafx.scene.input.MouseEvent;
 import org.junit.jupiter.api.Test;
@@ -43,6 +48,26 @@ class WizardClicksIT {
             assertThat(console.says("Page 5")).isTrue();
             assertThat(clickCounts).containsOnly(1);
         }
+    }
+
+    @Test
+    void aFinishedStepDoesNotLookLikeALink() {
+        var lifetime = new Lifetime();
+        Desktop.act(() -> {
+            var bar =
+                    new StepsBar(
+                            Stream.of("Type", "Review", "Create")
+                                    .<Phrase>map(Phrase::verbatim)
+                                    .toList(),
+                            new Messages(Language.ENGLISH, Desktop.CLOCK));
+            new Look(Theme.LIGHT, Language.ENGLISH).dress(new Scene(bar), lifetime);
+            bar.show(1);
+            bar.applyCss();
+
+            assertThat(((Label) bar.lookup(".done .step-name")).getTextFill())
+                    .isEqualTo(((Label) bar.lookup(".to-come .step-name")).getTextFill());
+        });
+        Desktop.act(lifetime::close);
     }
 
     private static final class NumberedPages extends WizardWorkflow<Integer> {
