@@ -64,6 +64,13 @@ public final class SampleCluster {
         return of(image.link(), image.members(), List.of(), image.certificates(), refused);
     }
 
+    /// Returns the cluster with the last known members, after their list could not be refreshed.
+    public static ClusterImage withStaleMembers() {
+        var image = image();
+        var unread = List.of(new UnreadPart(UnreadPart.Part.MEMBERS, "context deadline exceeded"));
+        return of(image.link(), image.members(), image.warnings(), image.certificates(), unread);
+    }
+
     /// The same with others that have access.
     public static ClusterImage withCertificates(List<Certificate> certificates) {
         var image = image();

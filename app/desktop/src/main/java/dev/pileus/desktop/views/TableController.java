@@ -23,6 +23,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.animation.PauseTransition;
+import javafx.css.PseudoClass;
 import javafx.fxml.FXML;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -41,6 +42,8 @@ import org.jspecify.annotations.Nullable;
 /// Controls a view that shows one table of entities. While the view is hidden it ignores cluster
 /// updates; it catches up when it is shown.
 final class TableController<T> {
+    private static final PseudoClass STALE = PseudoClass.getPseudoClass("stale");
+
     private static final Duration AT_REST = Duration.millis(250);
 
     private final TableDefinition<T> listing;
@@ -182,6 +185,7 @@ final class TableController<T> {
         var numbers = messages.quantities();
         var told = shown == all ? numbers.number(all) : messages.text("views.count", shown, all);
         count.setText(all == 0 ? "" : told);
+        table.pseudoClassStateChanged(STALE, hints.isStale(image));
         table.setPlaceholder(hints.placeholder(image, filter.getText()));
         var limit = listing.filterCaution(filter.getText(), all).map(messages::text).orElse("");
         var order =

@@ -69,6 +69,11 @@ final class TableHints {
         return Stream.concat(unread, silent).collect(Collectors.joining("\n"));
     }
 
+    /// Returns whether the rows could not be refreshed, and so hold the last known values.
+    boolean isStale(ClusterImage image) {
+        return trouble(image).isPresent();
+    }
+
     private boolean concernsMembers() {
         return table.part() == UnreadPart.Part.MEMBERS || table.part() == UnreadPart.Part.INSTANCES;
     }
