@@ -52,6 +52,9 @@ final class UsageChart {
     /// The height in pixels of the row that holds the labels of the marks.
     private static final double MARK_ROW = 20;
 
+    /// The top of an empty chart's text, as a share of the plot's height.
+    private static final double EMPTY_TEXT = 0.6;
+
     private static final long DAY = 86_400;
 
     /// The possible distances in seconds between two labels of the time axis.
@@ -215,7 +218,7 @@ final class UsageChart {
         plot.getChildren().add(Widgets.styled(ground, "usage-ground"));
         drawTimes(shown);
         if (shown.lines().isEmpty()) {
-            label(whyEmpty, "quiet-text", x(0) + 8, y(0.6), x(1) - x(0) - 16, Pos.CENTER)
+            label(whyEmpty, "quiet-text", x(0) + 8, y(EMPTY_TEXT), x(1) - x(0) - 16, Pos.CENTER)
                     .setWrapText(true);
         } else {
             label(amount(shown.top()), "load-scale", 0, y(1), SCALE - 6, Pos.CENTER_RIGHT);
@@ -274,8 +277,10 @@ final class UsageChart {
     }
 
     /// Draws a line for each event. Only the processor's chart has their labels. Lines and labels
-    /// that have no room are left out, and a line without a label ends below the labels.
+    /// that have no room are left out, and a line without a label ends below the labels. In an
+    /// empty chart, the lines end above its text.
     private void drawMarks(UsageCurves shown) {
+        double bottom = shown.lines().isEmpty() ? y(EMPTY_TEXT) - 2 : y(0);
         var lines = new ArrayList<Double>();
         var taken = new ArrayList<Double>();
         for (var mark : marks.stream().sorted(Comparator.comparing(one -> !one.major())).toList()) {
@@ -285,7 +290,7 @@ final class UsageChart {
             }
             lines.add(x);
             var text = messages.text(mark.text());
-            var line = Widgets.styled(new Line(x, y(1), x, y(0)), "usage-mark");
+            var line = Widgets.styled(new Line(x, y(1), x, bottom), "usage-mark");
             Tooltip.install(line, new Tooltip(messages.moments().at(mark.at()) + " " + text));
             plot.getChildren().add(line);
             boolean before = x + 5 + MARK > x(1);

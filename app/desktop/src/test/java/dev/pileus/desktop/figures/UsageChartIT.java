@@ -152,6 +152,8 @@ class UsageChartIT {
                 assertThat(text.getHeight()).isPositive();
                 assertThat(lines).noneMatch(line -> line.getBoundsInParent().intersects(text));
             }
+            var whyEmpty = root.lookup(".quiet-text").getBoundsInParent();
+            assertThat(lines).noneMatch(line -> line.getBoundsInParent().intersects(whyEmpty));
         });
     }
 }
