@@ -64,8 +64,8 @@ final class SearchField {
         }
     }
 
-    /// Repeats an open search. Keeps the hit that the user has moved to, so that Enter does not run
-    /// another.
+    /// Repeats an open search. Keeps the hit that the user has moved to, or selects none if it is
+    /// gone, so that Enter does not run another.
     private void findAgain() {
         if (!hits.isVisible()) {
             return;
@@ -79,7 +79,7 @@ final class SearchField {
                             hit.title().equals(chosen.title())
                                     && hit.detail().equals(chosen.detail()))
                     .findFirst()
-                    .ifPresent(selection::select);
+                    .ifPresentOrElse(selection::select, selection::clearSelection);
         }
     }
 

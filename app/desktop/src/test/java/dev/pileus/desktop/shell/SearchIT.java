@@ -10,6 +10,7 @@ import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.cluster.EntitySource;
 import dev.pileus.desktop.search.Search.SearchHit;
+import dev.pileus.desktop.search.Search.SearchSource;
 import dev.pileus.desktop.theme.Theme;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
@@ -17,6 +18,7 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import dev.pileus.testkit.Slow;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignM;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
 /// Everything can be reached by typing.
@@ -110,6 +113,35 @@ class SearchIT {
         console.robot().push(KeyCode.ENTER);
 
         assertThat(actions.done()).containsExactly("evacuate node2");
+    }
+
+    @Test
+    void runsNoOtherHitWhenTheChosenOneIsGone() {
+        var offered = new ArrayList<>(List.of("zzzz first", "zzzz second"));
+        var run = new ArrayList<String>();
+        var lifetime = new Lifetime();
+        SearchSource source =
+                (_, _) ->
+                        offered.stream()
+                                .map(name ->
+                                        new SearchHit(
+                                                MaterialDesignM.MAGNIFY,
+                                                name,
+                                                "",
+                                                0,
+                                                () -> run.add(name)));
+        Desktop.act(() -> console.shell().search().add(source, lifetime));
+        search("zzzz");
+        console.robot().push(KeyCode.DOWN);
+
+        Desktop.act(() -> {
+            offered.removeLast();
+            console.shell().search().tellNews();
+        });
+        console.robot().push(KeyCode.ENTER);
+
+        assertThat(run).isEmpty();
+        Desktop.act(lifetime::close);
     }
 
     @Test
