@@ -104,9 +104,7 @@ record SettingsWrite(String member, List<SettingChange> changes)
                                                 SettingSpelling.asSent(
                                                         now.server(), read(now), sent)))
                         .has(sent);
-        var cutOff =
-                ResultFinding.notConfirmed(
-                        Phrase.of("readback.unread", saved.expected()), Phrase.of("stored.cutOff"));
+        var cutOff = ResultFinding.unchecked(saved.expected(), Phrase.of("stored.cutOff"));
         // A server answers a client that it no longer trusts without any keys.
         var trusted =
                 new Stored.Check(

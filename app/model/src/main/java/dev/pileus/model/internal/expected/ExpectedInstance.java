@@ -153,7 +153,7 @@ public final class ExpectedInstance implements Postcondition {
                     .soFar();
         }
         if (now.sinceChange().compareTo(settling()) < 0 || hasLostInit(instance, now)) {
-            return ResultFinding.notConfirmed(expected(), Phrase.of("readback.reading")).soFar();
+            return ResultFinding.unchecked(expected(), Phrase.of("readback.reading")).soFar();
         }
         return before == null ? placed : connectivity(before, instance, placed, now);
     }

@@ -142,9 +142,7 @@ public record Poller(@Nullable ServerApi server, Timer timer, BooleanSupplier st
     }
 
     static ResultFinding unread(Postcondition postcondition, Phrase reason) {
-        return postcondition.attribute(
-                ResultFinding.notConfirmed(
-                        Phrase.of("readback.unread", postcondition.expected()), reason));
+        return postcondition.attribute(ResultFinding.unchecked(postcondition.expected(), reason));
     }
 
     /// Reads the baselines of postconditions, and returns what to check after the change.

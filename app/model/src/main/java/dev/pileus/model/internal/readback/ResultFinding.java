@@ -67,6 +67,12 @@ public record ResultFinding(
         return new ResultFinding(Kind.NOT_CONFIRMED, text, reason, false);
     }
 
+    /// Returns the finding that an expected result could not be checked. Quotes the expectation,
+    /// which alone would read as a confirmation.
+    public static ResultFinding unchecked(Phrase expected, Phrase reason) {
+        return notConfirmed(Phrase.of("readback.unread", expected), reason);
+    }
+
     /// Returns this finding as one that may still change, such as an address that is not yet there.
     public ResultFinding soFar() {
         return new ResultFinding(kind, text, detail, true, instance, row, down);

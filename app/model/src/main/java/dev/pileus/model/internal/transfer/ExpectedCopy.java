@@ -28,7 +28,7 @@ record ExpectedCopy(TransferTarget target, Supplier<Optional<ServerApi>> open, P
         try (var connection = target.opener().get()) {
             return check(connection.api(), now);
         } catch (FailedException unopened) {
-            return ResultFinding.notConfirmed(expected(), unopened.words());
+            return ResultFinding.unchecked(expected(), unopened.words());
         }
     }
 
