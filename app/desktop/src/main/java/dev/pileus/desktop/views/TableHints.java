@@ -1,7 +1,7 @@
 package dev.pileus.desktop.views;
 
 import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.internal.text.LoginTexts;
+import dev.pileus.model.internal.text.LinkTexts;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
@@ -81,7 +81,7 @@ final class TableHints {
     private Optional<String> trouble(ClusterImage image) {
         return table.doubt(image)
                 .map(doubt -> doubt instanceof Doubt.Unread(var unread) ? unread.reason() : null)
-                .map(LoginTexts::orVerbatim)
+                .map(LinkTexts::cause)
                 .map(messages::text);
     }
 

@@ -276,6 +276,15 @@ class TableIT {
     }
 
     @Test
+    void givesThePlainCauseOfAnOutage() {
+        console.show(SampleCluster.withoutWarnings("context deadline exceeded"));
+        Desktop.act(() -> console.shell().views().show(View.Place.WARNINGS));
+        Desktop.settle();
+
+        assertThat(console.says("the database has no leader")).isTrue();
+    }
+
+    @Test
     void holdsTwentyThousandInstances() {
         var many =
                 IntStream.range(0, 20_000)

@@ -98,6 +98,7 @@ public sealed interface Trouble {
         return lower.contains("raft cluster is unavailable")
                 || lower.contains("context deadline exceeded")
                 || lower.contains("leader server found")
+                || lower.contains("failed to get leader address")
                 || lower.contains("lost leadership")
                 || lower.contains("failed to begin transaction");
     }

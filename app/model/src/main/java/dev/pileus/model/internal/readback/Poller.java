@@ -4,6 +4,7 @@ import dev.pileus.base.internal.Retry;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.internal.text.LinkTexts;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -124,7 +125,8 @@ public record Poller(@Nullable ServerApi server, Timer timer, BooleanSupplier st
             return postcondition.attribute(
                     postcondition.check(reading).orText(postcondition.expected()));
         } catch (ClientException failure) {
-            var finding = unread(postcondition, Phrase.verbatim(failure.reason()));
+            var reason = Phrase.of("readback.failed", LinkTexts.cause(failure.reason()));
+            var finding = unread(postcondition, reason);
             return mayPass(failure) && waited.compareTo(UNREADABLE) < 0 ? finding.soFar() : finding;
         } catch (RuntimeException fault) {
             // The change is made, so its outcome and its undo must not be lost with the check.
@@ -166,12 +168,12 @@ public record Poller(@Nullable ServerApi server, Timer timer, BooleanSupplier st
                             && timer.pause(FIRST_PAUSE);
             return again
                     ? withBaseline(postcondition, rounds.subList(1, rounds.size()))
-                    : new WithoutBaseline(postcondition, failure.reason());
+                    : new WithoutBaseline(postcondition, LinkTexts.cause(failure.reason()));
         }
     }
 
     /// A postcondition whose baseline could not be read. It can differ, but never holds.
-    private record WithoutBaseline(Postcondition stated, String reason) implements Postcondition {
+    private record WithoutBaseline(Postcondition stated, Phrase reason) implements Postcondition {
         @Override
         public Phrase expected() {
             return stated.expected();

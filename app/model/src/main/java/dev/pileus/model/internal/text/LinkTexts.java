@@ -6,7 +6,7 @@ import java.net.HttpURLConnection;
 import java.util.Map;
 import java.util.Optional;
 
-/// Says in a few plain words why the connection to a cluster was lost.
+/// Says in a few plain words why a cluster could not be read.
 public final class LinkTexts {
     private static final Phrase NO_ANSWER = Phrase.of("activity.lost.noAnswer");
     private static final Phrase UNREACHABLE = Phrase.of("activity.lost.unreachable");
@@ -35,6 +35,7 @@ public final class LinkTexts {
     /// Returns the cause of a failed read, or else the server's message.
     public static Phrase cause(Trouble trouble) {
         return LoginTexts.of(trouble.words())
+                .or(() -> OversizeTexts.of(trouble.words()))
                 .orElseGet(() ->
                         switch (trouble) {
                             case Trouble.NoLeader _ -> Phrase.of("activity.lost.noLeader");
@@ -50,6 +51,7 @@ public final class LinkTexts {
     /// Returns the cause as far as the message alone tells it, since the history records no more.
     public static Phrase cause(String words) {
         return LoginTexts.of(words)
+                .or(() -> OversizeTexts.of(words))
                 .or(() -> ofClient(words))
                 .orElseGet(
                         () -> cause(Trouble.refused(HttpURLConnection.HTTP_INTERNAL_ERROR, words)));

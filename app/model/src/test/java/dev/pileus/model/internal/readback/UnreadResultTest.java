@@ -25,6 +25,22 @@ class UnreadResultTest {
         assertThat(JAPANESE.text(text)).isEqualTo("次の内容が正しいかどうかは不明です：「br1 の値は計画どおりです。」");
     }
 
+    @Test
+    void givesThePlainCauseOfAnOutage() {
+        var reason = finding(new Failure.NoAnswer()).detail();
+
+        assertThat(ENGLISH.text(reason))
+                .isEqualTo("The result could not be read (the server does not answer).");
+        assertThat(JAPANESE.text(reason)).doesNotContainPattern("[a-z]");
+    }
+
+    @Test
+    void keepsAnUnknownMessageOfTheServer() {
+        var reason = finding(new Failure.Refused(500, "disk I/O error")).detail();
+
+        assertThat(JAPANESE.text(reason)).contains("disk I/O error");
+    }
+
     private static ResultFinding finding(Failure failure) {
         var due = new Poller.Due(new Unreadable(failure), Duration.ZERO);
         return new Poller(null, new FakeTimer(), () -> false)

@@ -25,6 +25,8 @@ class LinkTextsTest {
                         new Failure.Interrupted(),
                         new Failure.NotAServer("text/html"),
                         new Failure.Unreadable("no JSON"),
+                        new Failure.Refused(
+                                500, "Failed to get leader address: failed to send Leader request"),
                         new Failure.Refused(500, "context deadline exceeded")));
     }
 
@@ -38,6 +40,15 @@ class LinkTextsTest {
         assertThat(stored).isEqualTo(LinkTexts.cause(trouble));
         assertThat(new Messages(Language.JAPANESE, Clock.systemUTC()).text(stored))
                 .doesNotContainPattern("[a-z]");
+    }
+
+    @Test
+    void namesTheLimitOfAnAnswerThatIsTooLarge() {
+        var trouble = Trouble.of(Refusals.of(new Failure.Unreadable("larger than 64 MiB")));
+
+        assertThat(LinkTexts.cause(trouble))
+                .isEqualTo(LinkTexts.cause(trouble.words()))
+                .isEqualTo(Phrase.of("status.oversize.bytes", 64));
     }
 
     @Test
