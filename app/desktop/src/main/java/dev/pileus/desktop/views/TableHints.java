@@ -81,7 +81,7 @@ final class TableHints {
     private Optional<String> trouble(ClusterImage image) {
         return table.doubt(image)
                 .map(doubt -> doubt instanceof Doubt.Unread(var unread) ? unread.reason() : null)
-                .map(LinkTexts::cause)
+                .map(LinkTexts::ofRequest)
                 .map(messages::text);
     }
 

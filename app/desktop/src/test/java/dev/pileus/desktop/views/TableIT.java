@@ -281,7 +281,7 @@ class TableIT {
         Desktop.act(() -> console.shell().views().show(View.Place.WARNINGS));
         Desktop.settle();
 
-        assertThat(console.says("the database has no leader")).isTrue();
+        assertThat(console.says("the server has run out of time")).isTrue();
     }
 
     @Test

@@ -125,7 +125,7 @@ public record Poller(@Nullable ServerApi server, Timer timer, BooleanSupplier st
             return postcondition.attribute(
                     postcondition.check(reading).orText(postcondition.expected()));
         } catch (ClientException failure) {
-            var reason = Phrase.of("readback.failed", LinkTexts.cause(failure.reason()));
+            var reason = Phrase.of("readback.failed", LinkTexts.ofRequest(failure.reason()));
             var finding = unread(postcondition, reason);
             return mayPass(failure) && waited.compareTo(UNREADABLE) < 0 ? finding.soFar() : finding;
         } catch (RuntimeException fault) {
@@ -168,7 +168,7 @@ public record Poller(@Nullable ServerApi server, Timer timer, BooleanSupplier st
                             && timer.pause(FIRST_PAUSE);
             return again
                     ? withBaseline(postcondition, rounds.subList(1, rounds.size()))
-                    : new WithoutBaseline(postcondition, LinkTexts.cause(failure.reason()));
+                    : new WithoutBaseline(postcondition, LinkTexts.ofRequest(failure.reason()));
         }
     }
 

@@ -57,6 +57,15 @@ public final class LinkTexts {
                         () -> cause(Trouble.refused(HttpURLConnection.HTTP_INTERNAL_ERROR, words)));
     }
 
+    /// Returns the cause of one failed request. A bare timeout of the server does not show that the
+    /// database lacks a leader: a member that hangs causes it too.
+    public static Phrase ofRequest(String words) {
+        return words.contains("context deadline exceeded")
+                        && !words.matches("(?is).*(leader|transaction).*")
+                ? Phrase.of("activity.lost.timeout")
+                : cause(words);
+    }
+
     private static Optional<Phrase> ofClient(String words) {
         return BY_BEGINNING.entrySet().stream()
                 .filter(known -> words.startsWith(known.getKey()))

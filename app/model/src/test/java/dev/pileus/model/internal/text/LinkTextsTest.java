@@ -52,6 +52,14 @@ class LinkTextsTest {
     }
 
     @Test
+    void infersNoLostLeaderFromOneTimeout() {
+        assertThat(LinkTexts.ofRequest("Get \"https://m2:8443/1.0\": context deadline exceeded"))
+                .isEqualTo(Phrase.of("activity.lost.timeout"));
+        assertThat(LinkTexts.ofRequest("Failed to get leader address: context deadline exceeded"))
+                .isEqualTo(Phrase.of("activity.lost.noLeader"));
+    }
+
+    @Test
     void keepsAnUnknownMessageOfTheServer() {
         assertThat(LinkTexts.cause("disk I/O error")).isEqualTo(Phrase.verbatim("disk I/O error"));
     }
