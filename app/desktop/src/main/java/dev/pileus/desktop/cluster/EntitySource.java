@@ -89,7 +89,7 @@ public final class EntitySource implements SearchSource {
                         new Kind(MaterialDesignC.CUBE_OUTLINE, View.Place.INSTANCES);
                 case Entity.Group _ -> new Kind(MaterialDesignG.GROUP, View.Place.GROUPS);
                 case Entity.ExpectedMember _ ->
-                        new Kind(MaterialDesignS.SERVER_PLUS, View.Place.CERTIFICATES);
+                        new Kind(MaterialDesignS.SERVER_PLUS, View.Place.MAP);
                 case Entity.Volume volume -> of(new Entity.StoragePool(volume.pool()));
                 case Entity.Operation _ ->
                         new Kind(MaterialDesignP.PROGRESS_CLOCK, View.Place.OPERATIONS);
@@ -254,13 +254,12 @@ public final class EntitySource implements SearchSource {
 
     /// Returns whether a view shows entities of the given entity's kind.
     public static boolean appearsIn(Subject entity, View view) {
-        boolean isOnMap =
-                switch (entity) {
-                    case Entity.Member _, Entity.ExpectedMember _, Entity.Instance _ -> true;
+        return view.place() == Kind.of(entity).home()
+                || switch (entity) {
+                    case Entity.Member _, Entity.Instance _ -> view.place() == View.Place.MAP;
+                    case Entity.ExpectedMember _ -> view.place() == View.Place.CERTIFICATES;
                     default -> false;
                 };
-        return view.place() == Kind.of(entity).home()
-                || (isOnMap && view.place() == View.Place.MAP);
     }
 
     /// Selects an entity and opens the inspector, first switching project and view if they do not

@@ -9,6 +9,7 @@ import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.search.Search.SearchHit;
+import dev.pileus.desktop.shell.View;
 import dev.pileus.model.join.ExpectedMember;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
@@ -73,6 +74,27 @@ class OwnJoinIT {
             console.robot().push(KeyCode.ENTER);
             assertThat(FxThread.ask(console.shell().selection().entity()::get))
                     .contains(new Entity.Member("node5"));
+        }
+    }
+
+    @Test
+    void theSearchShowsAJoiningServerOnTheMap(@TempDir Path settings) {
+        var joining = new ExpectedMember("node5", "rack-a", List.of(), Optional.empty());
+        try (var console = SampleConsole.usual(settings)) {
+            Desktop.act(() -> console.cluster().readJoinsFrom(() -> List.of(joining), connection));
+            console.show(SampleCluster.without("node5"));
+            Desktop.act(() -> {
+                var map = new MapView(console.shell(), console.cluster(), new NotedActions());
+                console.shell().views().add(map.view(), connection);
+            });
+            console.click("#nav-members");
+            console.robot().push(KeyCode.CONTROL, KeyCode.K).write("node5");
+            Desktop.settle();
+
+            console.robot().push(KeyCode.ENTER);
+
+            assertThat(FxThread.ask(console.shell().views().shown()::getValue).map(View::place))
+                    .contains(View.Place.MAP);
         }
     }
 
