@@ -1,9 +1,12 @@
 package dev.pileus.command;
 
 import dev.pileus.api.Json;
+import dev.pileus.model.internal.backup.store.BackupItem;
+import dev.pileus.model.internal.backup.store.Capture;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.backup.worth.BackupWorth;
 import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -55,45 +58,46 @@ final class BackupListCommand extends ConsoleCommand {
         } else if (backups.isEmpty()) {
             invocation.println(BackupLocationOptions.whyEmpty(folder, from));
         } else if (id.isEmpty()) {
-            var heads =
-                    Stream.of(
-                                    "id",
-                                    "state",
-                                    "cluster",
-                                    "scope",
-                                    "archives",
-                                    "size",
-                                    "running",
-                                    "test")
-                            .map(head -> messages.text("backup.list." + head))
-                            .toList();
-            Printable.table(
-                            Stream.concat(
-                                            Stream.of(heads),
-                                            backups.stream().map(one -> row(one, worth, messages)))
-                                    .toList())
-                    .forEach(invocation::println);
+            printTable(
+                    "id state cluster scope archives size running test",
+                    backups.stream().map(one -> row(one, worth, messages)),
+                    invocation);
             folder.orphans().forEach(invocation::warn);
             worth.unread().ifPresent(invocation::warn);
         } else {
             var backup = backups.getFirst();
-            Printable.table(
-                            backup.items().stream()
-                                    .map(item ->
-                                            List.of(
-                                                    messages.text(item.title()),
-                                                    messages.quantities().bytes(item.bytes()),
-                                                    messages.text(item.capture().words()),
-                                                    item.file(),
-                                                    messages.text(
-                                                            worth.rating(backup, item).words())))
-                                    .toList())
-                    .forEach(invocation::println);
+            printTable(
+                    "item size capture file test",
+                    backup.items().stream().map(item -> row(backup, item, worth, messages)),
+                    invocation);
             PlanText.remarks(worth.cautions(backup, backup.items()), messages)
                     .forEach(invocation::println);
             PlanText.remarks(backup.remarks(), messages).forEach(invocation::println);
         }
         return 0;
+    }
+
+    /// Prints rows below their heads, whose message keys end with the given words.
+    private static void printTable(String heads, Stream<List<String>> rows, Invocation invocation) {
+        var titles =
+                Stream.of(heads.split(" "))
+                        .map(head -> invocation.messages().text("backup.list." + head))
+                        .toList();
+        Printable.table(Stream.concat(Stream.of(titles), rows).toList())
+                .forEach(invocation::println);
+    }
+
+    private static List<String> row(
+            StoredBackup backup, BackupItem item, BackupWorth worth, Messages messages) {
+        boolean idleVolume =
+                item.kind() == BackupItem.Kind.VOLUME
+                        && item.capture().equals(Capture.of(Capture.Method.STOPPED));
+        return List.of(
+                messages.text(item.title()),
+                messages.quantities().bytes(item.bytes()),
+                messages.text(idleVolume ? Phrase.of("backup.list.idle") : item.capture().words()),
+                item.file(),
+                messages.text(worth.rating(backup, item).words()));
     }
 
     private static List<String> row(StoredBackup backup, BackupWorth worth, Messages messages) {

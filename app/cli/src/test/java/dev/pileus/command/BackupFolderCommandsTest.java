@@ -145,7 +145,8 @@ class BackupFolderCommandsTest {
     @Test
     void listsBackupsWithoutTheirConfiguration() {
         assertThat(run("list").out()).containsPattern(ID + " +Complete +prod +everything +1 +3 B");
-        assertThat(run("list", "latest").out()).contains("default/web", "is complete");
+        assertThat(run("list", "latest").out())
+                .containsSubsequence("How it was read", "default/web", "stopped", "is complete");
 
         var json = run("list", "--format=json").out();
         var listed = Json.mapper().readTree(json).at("/backups/0");
