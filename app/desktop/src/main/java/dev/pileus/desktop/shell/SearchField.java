@@ -7,6 +7,7 @@ import dev.pileus.desktop.theme.Icons;
 import dev.pileus.desktop.theme.internal.LineCell;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.text.Messages;
+import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -64,23 +65,31 @@ final class SearchField {
         }
     }
 
-    /// Repeats an open search. Keeps the hit that the user has moved to, or selects none if it is
-    /// gone, so that Enter does not run another.
+    /// Repeats an open search. Keeps the selected hit, or selects none if it is gone, so that Enter
+    /// does not run another.
     private void findAgain() {
         if (!hits.isVisible()) {
             return;
         }
         var selection = hits.getSelectionModel();
-        var chosen = selection.getSelectedIndex() > 0 ? selection.getSelectedItem() : null;
+        var chosen = Optional.ofNullable(selection.getSelectedItem());
+        boolean hadHits = !hits.getItems().isEmpty();
         find();
-        if (chosen != null) {
-            hits.getItems().stream()
-                    .filter(hit ->
-                            hit.title().equals(chosen.title())
-                                    && hit.detail().equals(chosen.detail()))
-                    .findFirst()
+        if (hadHits) {
+            chosen.flatMap(this::successor)
                     .ifPresentOrElse(selection::select, selection::clearSelection);
         }
+    }
+
+    /// Returns the hit with the same title and detail, or else the only one with that title.
+    private Optional<SearchHit> successor(SearchHit earlier) {
+        var named =
+                hits.getItems().stream()
+                        .filter(hit -> hit.title().equals(earlier.title()))
+                        .toList();
+        return named.stream()
+                .filter(hit -> named.size() == 1 || hit.detail().equals(earlier.detail()))
+                .findFirst();
     }
 
     private void find() {

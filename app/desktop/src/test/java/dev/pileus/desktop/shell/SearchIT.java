@@ -29,6 +29,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignM;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
@@ -115,8 +117,9 @@ class SearchIT {
         assertThat(actions.done()).containsExactly("evacuate node2");
     }
 
-    @Test
-    void runsNoOtherHitWhenTheChosenOneIsGone() {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void runsNoOtherHitWhenTheChosenOneIsGone(int chosen) {
         var offered = new ArrayList<>(List.of("zzzz first", "zzzz second"));
         var run = new ArrayList<String>();
         var lifetime = new Lifetime();
@@ -132,10 +135,13 @@ class SearchIT {
                                                 () -> run.add(name)));
         Desktop.act(() -> console.shell().search().add(source, lifetime));
         search("zzzz");
-        console.robot().push(KeyCode.DOWN);
+        if (chosen > 0) {
+            console.robot().push(KeyCode.DOWN);
+        }
 
         Desktop.act(() -> {
-            offered.removeLast();
+            offered.remove(chosen);
+            console.shell().search().tellNews();
             console.shell().search().tellNews();
         });
         console.robot().push(KeyCode.ENTER);
