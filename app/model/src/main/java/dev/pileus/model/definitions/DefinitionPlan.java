@@ -88,7 +88,15 @@ public record DefinitionPlan(
 
     @Override
     public List<Object> arguments() {
-        return List.of(wanted.name(), silent.size(), wanted.type(), lacksNat() ? 1 : 0);
+        int awaited = isBlocked() ? 0 : silent.size();
+        return List.of(wanted.name(), awaited, wanted.type(), lacksNat() ? 1 : 0);
+    }
+
+    /// Returns whether silent members leave nothing to do, since nothing is defined per member.
+    private boolean isBlocked() {
+        return !silent.isEmpty()
+                && !presence.isCreated()
+                && !ConfigOptions.isDefinedPerMember(wanted.type());
     }
 
     /// Returns whether it creates a bridge with a given subnet, for which servers leave NAT off.
@@ -186,6 +194,9 @@ public record DefinitionPlan(
     /// disk that the acknowledgement does not name.
     @Override
     public List<Remark> obstacles() {
+        if (isBlocked()) {
+            return List.of(Remark.danger("definitions.blocked", String.join(", ", silent)));
+        }
         boolean createsPool =
                 wanted.kind() == Kind.POOL && !presence.isCreated() && silent.isEmpty();
         var unread = wanted.unread().stream().filter(presence.members()::contains).toList();
@@ -200,7 +211,7 @@ public record DefinitionPlan(
 
     @Override
     public List<Remark> cautions() {
-        return silent.isEmpty()
+        return silent.isEmpty() || isBlocked()
                 ? List.of()
                 : List.of(
                         new Remark(

@@ -79,6 +79,15 @@ class BridgeSubnetsTest {
                 .doesNotContain("NAT");
     }
 
+    @Test
+    void anOvnNetworkIsNotCalledDefinedWhileAMemberIsSilent() {
+        scene.status("Offline", "m3").silent("m3");
+        var ovn = create("ovn", "ipv4.address", "10.0.2.1/24");
+
+        assertThat(obstacles(ovn)).contains("No answer from m3.");
+        assertThat(subtitle(ovn)).doesNotContain("only be defined");
+    }
+
     private String subtitle(ChangeRequest request) {
         return Requests.reviewed(request, PlanFacts.of(scene.image(), ""))
                 .sheet(ENGLISH)
