@@ -4,7 +4,6 @@ import dev.pileus.base.internal.Retry;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.internal.text.LinkTexts;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -125,7 +124,7 @@ public record Poller(@Nullable ServerApi server, Timer timer, BooleanSupplier st
             return postcondition.attribute(
                     postcondition.check(reading).orText(postcondition.expected()));
         } catch (ClientException failure) {
-            var reason = Phrase.of("readback.failed", LinkTexts.ofRequest(failure.reason()));
+            var reason = Phrase.of("readback.failed", cause(failure));
             var finding = unread(postcondition, reason);
             return mayPass(failure) && waited.compareTo(UNREADABLE) < 0 ? finding.soFar() : finding;
         } catch (RuntimeException fault) {
@@ -140,6 +139,15 @@ public record Poller(@Nullable ServerApi server, Timer timer, BooleanSupplier st
             case Failure.Refused(var status, _) -> status >= 500;
             case Failure.Unreachable _, Failure.ConnectionLost _, Failure.NoAnswer _ -> true;
             default -> false;
+        };
+    }
+
+    private static Phrase cause(ClientException failure) {
+        return switch (failure.failure()) {
+            case Failure.NoAnswer _, Failure.ConnectionLost _ ->
+                    Phrase.of("activity.lost.noAnswer");
+            case Failure.Unreachable _ -> Phrase.of("activity.lost.unreachable");
+            default -> Phrase.verbatim(failure.reason());
         };
     }
 
@@ -168,7 +176,7 @@ public record Poller(@Nullable ServerApi server, Timer timer, BooleanSupplier st
                             && timer.pause(FIRST_PAUSE);
             return again
                     ? withBaseline(postcondition, rounds.subList(1, rounds.size()))
-                    : new WithoutBaseline(postcondition, LinkTexts.ofRequest(failure.reason()));
+                    : new WithoutBaseline(postcondition, cause(failure));
         }
     }
 

@@ -5,6 +5,7 @@ import dev.pileus.model.text.Phrase;
 import java.net.HttpURLConnection;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// Says in a few plain words why a cluster could not be read.
 public final class LinkTexts {
@@ -12,6 +13,10 @@ public final class LinkTexts {
     private static final Phrase UNREACHABLE = Phrase.of("activity.lost.unreachable");
     private static final Phrase NOT_A_SERVER = Phrase.of("activity.lost.notAServer");
     private static final Phrase CERTIFICATE = Phrase.of("activity.lost.certificate");
+    private static final Pattern NO_LEADER =
+            Pattern.compile(
+                    "(?i)raft cluster is unavailable|leader server found|lost leadership"
+                            + "|failed to get leader address");
 
     /// The causes by the beginning of the client's message. History files hold these messages, so a
     /// beginning must stay here if the client rewords it.
@@ -50,20 +55,24 @@ public final class LinkTexts {
 
     /// Returns the cause as far as the message alone tells it, since the history records no more.
     public static Phrase cause(String words) {
-        return LoginTexts.of(words)
-                .or(() -> OversizeTexts.of(words))
-                .or(() -> ofClient(words))
+        return known(words)
                 .orElseGet(
                         () -> cause(Trouble.refused(HttpURLConnection.HTTP_INTERNAL_ERROR, words)));
     }
 
-    /// Returns the cause of one failed request. A bare timeout of the server does not show that the
-    /// database lacks a leader: a member that hangs causes it too.
+    /// Returns the cause of one failed request. Speaks of a missing leader only if the server does:
+    /// a member that hangs causes a timeout too, and a damaged file a failed transaction.
     public static Phrase ofRequest(String words) {
+        if (NO_LEADER.matcher(words).find()) {
+            return Phrase.of("activity.lost.noLeader");
+        }
         return words.contains("context deadline exceeded")
-                        && !words.matches("(?is).*(leader|transaction).*")
                 ? Phrase.of("activity.lost.timeout")
-                : cause(words);
+                : known(words).orElse(Phrase.verbatim(words));
+    }
+
+    private static Optional<Phrase> known(String words) {
+        return LoginTexts.of(words).or(() -> OversizeTexts.of(words)).or(() -> ofClient(words));
     }
 
     private static Optional<Phrase> ofClient(String words) {

@@ -53,8 +53,10 @@ class LinkTextsTest {
 
     @Test
     void infersNoLostLeaderFromOneTimeout() {
-        assertThat(LinkTexts.ofRequest("Get \"https://m2:8443/1.0\": context deadline exceeded"))
+        assertThat(LinkTexts.ofRequest("Get \"https://m2:8443/leader\": context deadline exceeded"))
                 .isEqualTo(Phrase.of("activity.lost.timeout"));
+        assertThat(LinkTexts.ofRequest("Failed to begin transaction: database is locked"))
+                .isEqualTo(Phrase.verbatim("Failed to begin transaction: database is locked"));
         assertThat(LinkTexts.ofRequest("Failed to get leader address: context deadline exceeded"))
                 .isEqualTo(Phrase.of("activity.lost.noLeader"));
     }
