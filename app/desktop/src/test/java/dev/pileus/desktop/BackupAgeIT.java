@@ -35,7 +35,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -118,26 +117,18 @@ class BackupAgeIT {
                                         image.takenAt())
                                 .toString();
 
-        assertThat(
-                        Stream.<Plannable>of(
-                                        new InstanceRequest.Revert(web, "snap0"),
-                                        Requests.plannable(
-                                                new CopyRequest.Rebuild(
-                                                        web,
-                                                        InstanceSource.fingerprint(
-                                                                RealCluster.IMAGE),
-                                                        List.of())),
-                                        new DefinitionChange.Delete(
-                                                List.of(new Entity.Project("default"))),
-                                        new DefinitionChange.Delete(
-                                                List.of(
-                                                        new Entity.StoragePool(
-                                                                image.definitions()
-                                                                        .pools()
-                                                                        .getFirst()
-                                                                        .name()))))
-                                .map(age))
-                .allMatch(text -> text.contains("backupjob.plan.age"));
+        var rebuild =
+                new CopyRequest.Rebuild(
+                        web, InstanceSource.fingerprint(RealCluster.IMAGE), List.of());
+        var pool = new Entity.StoragePool(image.definitions().pools().getFirst().name());
+
+        assertThat(age.apply(new InstanceRequest.Revert(web, "snap0")))
+                .contains("backupjob.plan.age");
+        assertThat(age.apply(Requests.plannable(rebuild))).contains("backupjob.plan.age");
+        assertThat(age.apply(new DefinitionChange.Delete(List.of(new Entity.Project("default")))))
+                .contains("backupjob.plan.settings");
+        assertThat(age.apply(new DefinitionChange.Delete(List.of(pool))))
+                .contains("backupjob.plan.settings");
         assertThat(age.apply(new InstanceRequest.Rename(web, "www"))).isEqualTo("[]");
     }
 }
