@@ -222,9 +222,15 @@ public final class States {
                     .filter(Doubt.JustSilent.class::isInstance)
                     .map(DoubtTexts::of);
         }
+        // Only the status Offline comes with the last heartbeat. Any other time is that of the
+        // first failed probe, which may be long after the member's last answer.
+        var key =
+                member.condition() == MemberStatus.OFFLINE
+                        ? "status.silent"
+                        : "status.silent.probed";
         return Optional.of(
                 member.silentSince()
-                        .map(since -> Phrase.of("status.silent", member.name(), since))
+                        .map(since -> Phrase.of(key, member.name(), since))
                         .orElse(Phrase.of("status.silent.never", member.name())));
     }
 }

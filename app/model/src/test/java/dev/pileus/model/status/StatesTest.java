@@ -1,0 +1,41 @@
+package dev.pileus.model.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.model.plan.Scene;
+import dev.pileus.model.plan.Software;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.store.Reachability;
+import dev.pileus.model.store.Reachability.Probe;
+import dev.pileus.model.text.Language;
+import dev.pileus.model.text.Messages;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class StatesTest {
+    private static final Instant SINCE = Instant.parse("2026-11-20T15:41:00Z");
+
+    private final Messages messages =
+            new Messages(Language.ENGLISH, Clock.fixed(SINCE.plusSeconds(60), ZoneOffset.UTC));
+
+    @ParameterizedTest
+    @CsvSource({
+        "Offline, HEARTBEAT, m2 does not answer; last seen 15:41.",
+        "Evacuated, REQUEST, m2 has not answered since at least 15:41.",
+        "Online, DIRECT, m2 has not answered since at least 15:41.",
+    })
+    void onlyAHeartbeatTellsWhenAMemberWasLastSeen(String status, Probe probe, String text) {
+        var member = member(status, Reachability.silent(probe, Optional.of(SINCE)));
+
+        assertThat(States.silence(member).map(messages::text)).contains(text);
+    }
+
+    private static MemberImage member(String status, Reachability reachability) {
+        var scene = Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3").status(status, "m2");
+        return scene.image().member("m2").orElseThrow().with(reachability);
+    }
+}
