@@ -11,6 +11,7 @@ import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.MemberImage.HeartbeatMessage;
+import dev.pileus.model.store.Reachability;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -51,7 +52,7 @@ public final class States {
             return OwnWork.LEFT_OUT_STATUS;
         }
         var status = status(member);
-        if (member.answers() || member.condition() == MemberStatus.OFFLINE) {
+        if (confirmsStatus(member) || member.condition() == MemberStatus.OFFLINE) {
             return status;
         }
         if (member.reachability().hasFailed()) {
@@ -62,6 +63,12 @@ public final class States {
         return member.condition() == MemberStatus.ONLINE
                 ? Phrase.of("status.reach.outdated", status)
                 : status;
+    }
+
+    /// Returns whether the member answers through the cluster. An open port does not show that it
+    /// works, and is only tried while the member list is outdated.
+    private static boolean confirmsStatus(MemberImage member) {
+        return member.answers() && member.reachability().probe() != Reachability.Probe.DIRECT;
     }
 
     /// Returns a member's status alone. An unknown status is shown as the server sent it.
@@ -172,7 +179,7 @@ public final class States {
         return silence(member)
                 .filter(_ -> !explains)
                 .orElseGet(() ->
-                        member.answers() || explains || member.condition() != MemberStatus.ONLINE
+                        confirmsStatus(member) || member.condition() != MemberStatus.ONLINE
                                 ? remark(message)
                                 : Phrase.verbatim(""));
     }

@@ -2,8 +2,8 @@ package dev.pileus.model.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.plan.Scene;
-import dev.pileus.model.plan.Software;
+import dev.pileus.api.ClusterMember;
+import dev.pileus.api.Json;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.Reachability;
 import dev.pileus.model.store.Reachability.Probe;
@@ -12,6 +12,8 @@ import dev.pileus.model.text.Messages;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,8 +36,19 @@ class StatesTest {
         assertThat(States.silence(member).map(messages::text)).contains(text);
     }
 
+    @ParameterizedTest
+    @CsvSource({"HEARTBEAT, Online, Fully operational", "DIRECT, Online (last known), ''"})
+    void anOpenPortDoesNotConfirmTheListedStatus(Probe probe, String name, String message) {
+        var member = member("Online", Reachability.answers(probe));
+
+        assertThat(messages.text(States.name(member))).isEqualTo(name);
+        assertThat(messages.text(States.message(member))).isEqualTo(message);
+    }
+
     private static MemberImage member(String status, Reachability reachability) {
-        var scene = Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3").status(status, "m2");
-        return scene.image().member("m2").orElseThrow().with(reachability);
+        var fields = Map.of("server_name", "m2", "status", status, "message", "Fully operational");
+        var listed = Json.mapper().convertValue(fields, ClusterMember.class);
+        return new MemberImage(listed, Optional.empty(), List.of(), Optional.empty())
+                .with(reachability);
     }
 }
