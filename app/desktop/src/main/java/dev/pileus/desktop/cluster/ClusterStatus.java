@@ -96,14 +96,14 @@ public final class ClusterStatus {
     }
 
     /// Shows a notice for a lost connection, a lost quorum, a disputed leader or stalled
-    /// heartbeats. It appears once, however many state updates report it.
+    /// heartbeats. It appears once, and again only if what it says has changed.
     private void tellOf(ClusterImage image, boolean explained) {
         var found =
                 image.link() instanceof Link.Interrupted lost
                         ? Optional.<Object>of(lost)
-                        : Optional.of(Quorum.of(image).state())
-                                .filter(Quorum.State.LOST::equals)
-                                .<Object>map(state -> state)
+                        : Optional.of(Quorum.of(image))
+                                .filter(quorum -> quorum.state() == Quorum.State.LOST)
+                                .<Object>map(quorum -> quorum)
                                 .or(() -> split(image))
                                 .or(() -> stalled(image));
         var met = found.filter(_ -> !explained);

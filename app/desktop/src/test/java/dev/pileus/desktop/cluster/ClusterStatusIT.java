@@ -8,7 +8,11 @@ import dev.pileus.desktop.SampleConsole;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.ClusterEntry;
+import dev.pileus.model.internal.state.HiddenOutages;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Link;
+import dev.pileus.model.store.Reachability;
+import dev.pileus.model.store.Reachability.Probe;
 import dev.pileus.model.store.Trouble;
 import dev.pileus.model.text.Tone;
 import java.nio.file.Path;
@@ -82,6 +86,25 @@ class ClusterStatusIT {
         console.show(SampleCluster.image());
 
         assertThat(FxThread.ask(() -> console.shell().notices().size())).isZero();
+    }
+
+    @Test
+    void countsTheSameVotersInTheNoticeAsInTheTopBar() {
+        console.show(withOneVoterLeft(Reachability.failing(SampleCluster.SILENT_SINCE)));
+        assertThat(console.says("no quorum: 0 of 3 voters answer")).isTrue();
+
+        console.show(withOneVoterLeft(Reachability.answers(Probe.DIRECT)));
+
+        assertThat(console.says("Quorum lost · 1 of 3")).isTrue();
+        assertThat(console.says("no quorum: 1 of 3 voters answer")).isTrue();
+        assertThat(FxThread.ask(() -> console.shell().notices().size())).isEqualTo(1);
+    }
+
+    private static ClusterImage withOneVoterLeft(Reachability survivor) {
+        var silent = Reachability.silent(Probe.REQUEST, Optional.empty());
+        return HiddenOutages.withMembers(
+                SampleCluster.image(),
+                member -> member.with(member.name().equals("node1") ? survivor : silent));
     }
 
     @Test
