@@ -20,7 +20,7 @@ class VerdictRowTest {
         assertThat(VerdictRow.of(Forecaster.INSTANCE.reboot(scene.image(), "m4").verdict()))
                 .map(row -> messages.text(row.title()) + ": " + messages.text(row.ground()))
                 .containsExactly(
-                        "Instances: The member does not answer. Its instances may still be"
-                                + " running.");
+                        "Instances: The member does not answer, so it is not known whether any"
+                                + " instance still runs there.");
     }
 }
