@@ -1,5 +1,6 @@
 package dev.pileus.model.repair;
 
+import dev.pileus.model.internal.state.OutageFacts;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
 import dev.pileus.model.repair.AnsweringMembers.Probes;
@@ -128,7 +129,7 @@ public record Diagnosis(ClusterImage image, Probes probes, List<Inspection> insp
                 configuration().stream()
                         .filter(DatabaseMember::isVoter)
                         .map(DatabaseMember::name)
-                        .filter(name -> !name.equals(survivor) && probes.refusing().contains(name))
+                        .filter(name -> !name.equals(survivor) && onlyHostResponds(name))
                         .toList();
         return responding.isEmpty()
                 ? Optional.empty()
@@ -140,6 +141,14 @@ public record Diagnosis(ClusterImage image, Probes probes, List<Inspection> insp
                                         String.join(", ", responding),
                                         responding.size()),
                                 Phrase.of("repair.responds.detail")));
+    }
+
+    /// Also asks the outage's diagnosis, since the probes cannot tell a dead host from a hung
+    /// daemon, which may wake up after the recovery.
+    private boolean onlyHostResponds(String voter) {
+        return !probes.answers(voter)
+                && (probes.refusing().contains(voter)
+                        || OutageFacts.of(image).respondingVoters().contains(voter));
     }
 
     private Phrase aboutLeftovers() {

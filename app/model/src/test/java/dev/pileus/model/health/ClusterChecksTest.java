@@ -119,7 +119,7 @@ class ClusterChecksTest {
         var image =
                 Observations.add(
                         cluster.scene.interrupted(new Trouble.NoAnswer("")).image(),
-                        new OutageFacts(List.of("m2", "m3"), Map.of()));
+                        new OutageFacts(List.of("m2", "m3"), List.of(), Map.of()));
 
         assertThat(HealthChecks.evaluate(image, HealthSurvey.NONE, image.takenAt()).findings())
                 .map(finding -> said(finding.message()))

@@ -159,7 +159,8 @@ class DatabaseRepairTest {
                         List.of(new InstanceKey("default", "db")),
                         "m3",
                         List.of(new InstanceKey("default", "kept")));
-        var image = Observations.add(ClusterImage.nothing(), new OutageFacts(List.of(), recorded));
+        var facts = new OutageFacts(List.of(), List.of(), recorded);
+        var image = Observations.add(ClusterImage.nothing(), facts);
         var diagnosis = plan(host(), Product.INCUS, "m3", "m3").diagnosis().with(image);
 
         assertThat(

@@ -11,6 +11,8 @@ import static dev.pileus.model.repair.StandInHost.ENGLISH;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Product;
+import dev.pileus.model.internal.state.Observations;
+import dev.pileus.model.internal.state.OutageFacts;
 import dev.pileus.model.repair.AnsweringMembers.Probes;
 import dev.pileus.model.repair.Diagnosis.Finding;
 import dev.pileus.model.store.ClusterImage;
@@ -146,6 +148,17 @@ class DiagnosisTest {
         assertThat(SurvivorAdvice.of(diagnosis).remark("m1").headline().in(ENGLISH))
                 .isEqualTo("Best usable copy so far: m1");
         assertThat(lost(answering("m1"), "m1", ROLES).alternative()).isEmpty();
+    }
+
+    @Test
+    void firstAdvisesBringingBackAVoterWhoseDaemonHangs() {
+        var probed = lost(answering("m1"), "m1", ROLES);
+        var facts = new OutageFacts(List.of("m2", "m3"), List.of("m2"), Map.of());
+        var diagnosis = probed.with(Observations.add(probed.image(), facts));
+
+        assertThat(diagnosis.verdict().headline().in(ENGLISH))
+                .isEqualTo("Try to bring m2 back first: its host responds.");
+        assertThat(diagnosis.with(answering("m1 m2")).alternative()).isEmpty();
     }
 
     @Test

@@ -93,6 +93,14 @@ class OutageMapTest {
     }
 
     @Test
+    void countsTheHostOfAHungVoterAsResponding() {
+        var hung = diagnosis(Roster.Source.HISTORY, "m2", PortReading.State.ACCEPTS);
+
+        assertThat(new OutageMap(RecordedMap.NONE, hung, Map.of()).facts().respondingVoters())
+                .containsExactly("m2");
+    }
+
+    @Test
     void onlyAFaultOfTheClusterIsAnOutage() {
         assertThat(ClusterOutage.isShownBy(Maps.image())).isFalse();
         assertThat(isOutage(new Trouble.NoLeader(""))).isTrue();
@@ -110,11 +118,16 @@ class OutageMapTest {
     }
 
     private static Optional<ClusterDiagnosis> silent(Roster.Source source, String name) {
+        return diagnosis(source, name, PortReading.State.SILENT);
+    }
+
+    private static Optional<ClusterDiagnosis> diagnosis(
+            Roster.Source source, String name, PortReading.State port) {
         var member = new DatabaseMember(name, "https://m2:8443", "voter", Optional.empty());
         var roster = Roster.of(source, Recording.START, List.of(member));
         var reading =
                 MemberReading.unasked(member, roster)
-                        .with(new PortReading(PortReading.State.SILENT, Optional.empty(), ""))
+                        .with(new PortReading(port, Optional.empty(), ""))
                         .completed();
         return Optional.of(
                 ClusterDiagnosis.of(

@@ -172,6 +172,9 @@ public record OutageMap(
         recorded.instances()
                 .forEach((member, instances) ->
                         held.put(member, instances.stream().map(RecordedInstance::key).toList()));
-        return new OutageFacts(missing.stream().map(MemberReading::name).toList(), held);
+        return new OutageFacts(
+                missing.stream().map(MemberReading::name).toList(),
+                missing.stream().filter(MemberReading::responds).map(MemberReading::name).toList(),
+                held);
     }
 }

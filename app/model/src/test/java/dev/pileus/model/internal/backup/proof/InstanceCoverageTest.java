@@ -59,7 +59,7 @@ class InstanceCoverageTest {
     void listsTheInstancesOfTheRecordedMapWhileNoneCanBeRead() {
         var onM1 = List.of(new InstanceKey("default", "web"), new InstanceKey("default", "db"));
         var onM2 = List.of(new InstanceKey(ScratchProject.PREFIX + "1a2b", "db"));
-        var outage = new OutageFacts(List.of(), Map.of("m1", onM1, "m2", onM2));
+        var outage = new OutageFacts(List.of(), List.of(), Map.of("m1", onM1, "m2", onM2));
         var image = Observations.add(ClusterImage.nothing(), outage);
 
         var rows = InstanceCoverage.of(image, copyOf("db"), Set.of());
