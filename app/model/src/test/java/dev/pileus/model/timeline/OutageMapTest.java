@@ -86,6 +86,19 @@ class OutageMapTest {
     }
 
     @Test
+    void saysWhichMemberWasInMaintenance() {
+        var last =
+                Maps.image(List.of(Maps.leader("m1"), Maps.member("m2", "Evacuated")), List.of());
+        var seen = RecordedMap.read(last, Optional.empty(), () -> Recording.START);
+        var map = new OutageMap(seen, silent(Roster.Source.HISTORY, "m2"), Map.of());
+
+        assertThat(map.cards())
+                .map(card -> ENGLISH.text(card.remark().detail()))
+                .map(detail -> detail.startsWith("It was in maintenance. "))
+                .containsExactly(false, true);
+    }
+
+    @Test
     void blamesNoVoterIfNothingResponds() {
         var map = new OutageMap(RecordedMap.NONE, silent(Roster.Source.HISTORY, "m2"), Map.of());
 

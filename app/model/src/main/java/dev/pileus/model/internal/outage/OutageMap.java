@@ -93,6 +93,8 @@ public record OutageMap(
     /// Drops the recorded status, so that a member in maintenance gets a card with its cause too.
     private Card card(RecordedMember member, Optional<MemberDiagnosis> found) {
         boolean complete = diagnosis.filter(ClusterDiagnosis::complete).isPresent();
+        var undiagnosed = complete ? "outage.member.unknown" : "outage.member.unasked";
+        var remark = found.map(MemberDiagnosis::remark).orElse(Remark.neutral(undiagnosed));
         return new Card(
                 new RecordedMember(
                         member.name(),
@@ -104,12 +106,12 @@ public record OutageMap(
                         member.failureDomain(),
                         member.groups(),
                         false),
-                found.map(MemberDiagnosis::remark)
-                        .orElse(
-                                Remark.neutral(
-                                        complete
-                                                ? "outage.member.unknown"
-                                                : "outage.member.unasked")));
+                member.condition().inMaintenance() ? withMaintenance(remark) : remark);
+    }
+
+    private static Remark withMaintenance(Remark remark) {
+        var detail = Phrase.of("outage.member.maintenance", remark.detail());
+        return new Remark(remark.tone(), remark.headline(), detail);
     }
 
     private static Presence presence(MemberDiagnosis member) {
