@@ -144,11 +144,15 @@ class NetworksIT {
         window.tryTheRestAgain();
         awaitNetwork(window, name, "Created");
         window.dismissNotices();
+        openState(window, name);
+        window.awaitSaid(state);
+        delete(window, name);
+    }
+
+    private static void openState(LiveConsole window, String name) {
         Desktop.act(() ->
                 window.console().shell().selection().select(new Entity.Network("default", name)));
         window.openTab("traffic");
-        window.awaitSaid(state);
-        delete(window, name);
     }
 
     /// One member refuses, and the others keep nothing of it.
@@ -158,6 +162,9 @@ class NetworksIT {
         window.awaitNotice("The network is not created");
         awaitNetwork(window, name, "Errored");
         window.dismissNotices();
+        openState(window, name);
+        window.awaitSaid("Not created yet");
+        window.photograph("network-half-state");
         delete(window, name);
     }
 

@@ -9,6 +9,7 @@ import dev.pileus.desktop.inspector.DetailPage.DetailTab;
 import dev.pileus.desktop.inspector.Inspector;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.internal.calls.Reads;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.Entity;
@@ -97,9 +98,17 @@ final class NetworkTabs {
     ///
     /// @param target the member to query; empty on a standalone server
     private LinkState read(Entity.Network network, String member, String target) {
+        var networks = context.server().networks();
         try {
-            var state =
-                    context.server().networks().state(network.project(), network.name(), target);
+            // Servers report any interface of that name, even one that made the creation fail.
+            if (DefinitionRequest.presence(network, context.image().definitions()).isUnfinished()) {
+                var status = networks.getAt(network.project(), target, network.name()).status();
+                var tone = States.defined(status);
+                if (tone != Tone.OK) {
+                    return new LinkState(member, tone, List.of(States.definition(status)));
+                }
+            }
+            var state = networks.state(network.project(), network.name(), target);
             boolean up = state.state().equals("up");
             return new LinkState(member, up ? Tone.OK : Tone.CAUTION, lines(state, up));
         } catch (ClientException failure) {
