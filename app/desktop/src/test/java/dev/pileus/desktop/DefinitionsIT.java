@@ -181,6 +181,7 @@ class DefinitionsIT {
             window.click("#wizard-next");
             window.awaitSaid("You can define it now");
             window.click("#plan-run");
+            window.awaitNotice("“late” is defined. Finish it when all members answer.");
             awaitPool(window, "late", "Pending");
 
             window.revive(cluster, "m3");

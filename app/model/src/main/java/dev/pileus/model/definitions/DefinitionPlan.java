@@ -117,7 +117,7 @@ public record DefinitionPlan(
                             Phrase.of("definitions.step.define"),
                             settings(wanted.members().getOrDefault(member, Map.of())),
                             wanted.command(commands, member),
-                            new Define(wanted, member)));
+                            new Define(wanted, member, silent.contains(member))));
         }
         if (presence.isCreated()) {
             return steps;
@@ -254,7 +254,7 @@ public record DefinitionPlan(
         return kept;
     }
 
-    private record Define(DefinitionRequest wanted, String member)
+    private record Define(DefinitionRequest wanted, String member, boolean silent)
             implements CreationTask, Expecting {
         private static final String THERE_ALREADY = "already defined";
 
@@ -271,9 +271,13 @@ public record DefinitionPlan(
             }
         }
 
+        /// Asks the cluster in place of a silent member, unless there are settings to confirm,
+        /// which only the member reports.
         @Override
         public List<Postcondition> postconditions() {
-            return List.of(onMember(wanted, member).isCreatedWith(ownKeys(wanted, member)));
+            var settings = kept(wanted, wanted.members().getOrDefault(member, Map.of()));
+            var asked = silent && settings.isEmpty() ? "" : member;
+            return List.of(onMember(wanted, asked).isCreatedWith(ownKeys(wanted, member)));
         }
     }
 

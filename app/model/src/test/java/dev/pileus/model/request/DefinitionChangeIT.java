@@ -58,8 +58,7 @@ class DefinitionChangeIT {
         for (var wanted : poolAndBridge("pileus-it1", false)) {
             var plan = console.plan(new DefinitionChange.Define(wanted));
             assertThat(said(plan.cautions())).contains("m3: no answer.", "You can define it now");
-            // The values of m3 cannot be read back, so the result is not confirmed.
-            console.attempt(plan);
+            assertThat(console.attempt(plan).isDone()).isTrue();
             console.awaitImage(image -> wanted.in(image).status().equals("Pending"));
         }
 
