@@ -43,7 +43,8 @@ public record SearchQuery(List<String> words) {
     }
 
     /// Scores a text; lower is better. Each word adds 0 for an exact match, 1 for a prefix, 2 for
-    /// the start of a later word and 3 for any other position. Empty if a word does not occur.
+    /// the start of a later word and 3 for any other position. A text that equals the whole query
+    /// scores 0. Empty if a word does not occur.
     public OptionalInt distance(String text) {
         var lower = text.toLowerCase(Locale.ROOT);
         int distance = 0;
@@ -54,7 +55,8 @@ public record SearchQuery(List<String> words) {
             }
             distance += at;
         }
-        return OptionalInt.of(distance);
+        boolean whole = words.size() > 1 && lower.equals(String.join(" ", words));
+        return OptionalInt.of(whole ? WHOLE : distance);
     }
 
     /// Returns whether one of the query's words equals `name`, ignoring case.

@@ -20,6 +20,12 @@ class SearchQueryTest {
     }
 
     @Test
+    void putsAWholeTitleOfSeveralWordsBeforeALongerOne() {
+        assertThat(SearchQuery.parse("new network").distance("New network")).hasValue(0);
+        assertThat(SearchQuery.parse("new network").distance("New network ACL")).hasValue(3);
+    }
+
+    @Test
     void takesAwayWhatANameSays() {
         assertThat(SearchQuery.parse("evac node3").without("node3"))
                 .isEqualTo(SearchQuery.parse("evac"));
