@@ -228,7 +228,7 @@ class MembershipIT {
 
             // The retry asks the server again, and does not run the old plan.
             window.tryTheRestAgain();
-            window.awaitSaid("Correct the input, and try again.");
+            window.awaitSaid("Check the input, and try again.");
             assertThat(window.saidIn(".dialog-card"))
                     .anyMatch(text -> text.startsWith("The new server cannot be opened."));
         } finally {
