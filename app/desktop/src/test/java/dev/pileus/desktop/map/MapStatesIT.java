@@ -55,7 +55,7 @@ class MapStatesIT {
             window.show(MapSamples.loaded(reachable(evacuated, "node3", SILENT), "node2", 20));
             window.photograph("map-silent");
             assertThat(window.texts(".tray-state"))
-                    .containsExactly("Evacuated · does not answer (since at least 15:41)");
+                    .containsExactly("Evacuated · does not answer, noticed 15:41");
             assertThat(window.dumped("node3").status()).isEqualTo("Evacuated");
             assertThat(window.dumped("node3").reachability()).isEqualTo("silent");
             assertThat(window.texts(".lane-title"))
