@@ -238,6 +238,7 @@ class ImagesAndCopiesIT {
         window.run("instance.create");
         window.type("#instance-image", "peer:");
         window.awaitSaid("One image for containers");
+        window.awaitShown("its row", () -> window.shows(ROW));
         assertThat(window.texts("#image-catalog", ".offer-name")).containsOnly("shared");
     }
 
