@@ -80,9 +80,16 @@ public final class StaleMountCleanup {
             var mounts = database.readLatest(reader -> StaleMount.on(reader, here.id()));
             var fencing =
                     database.readLatest(this::takeovers).stream().map(Takeover::instance).toList();
+            var ready =
+                    mounts.stream()
+                            .map(StaleMount::pool)
+                            .distinct()
+                            .filter(this::abortFencedClient)
+                            .toList();
             // Releases root disks first: their containers keep the custom volumes busy.
             for (var mount :
                     mounts.stream()
+                            .filter(one -> ready.contains(one.pool()))
                             .sorted(Comparator.comparing(one -> one.volume().kind()))
                             .toList()) {
                 if (fencing.stream()
@@ -114,6 +121,20 @@ public final class StaleMountCleanup {
                     .forEach(takeover -> batch.add(takeover.delete()));
             return batch.build();
         });
+    }
+
+    /// Frees the containers that wait for a pool's fenced client, since they cannot be killed until
+    /// then. Returns false if that has to be tried again.
+    private boolean abortFencedClient(String pool) {
+        try {
+            if (database.read(reader -> SharedPools.isShared(reader, pool))) {
+                pools.volumes(pool).abortFencedClient();
+            }
+            return true;
+        } catch (ApiException e) {
+            LOG.warn("Releases the volumes of the pool {} later: {}", pool, e.text());
+            return false;
+        }
     }
 
     private void release(StaleMount mount) throws InterruptedException {

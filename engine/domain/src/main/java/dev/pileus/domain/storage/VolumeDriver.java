@@ -150,6 +150,12 @@ public interface VolumeDriver {
         fence(volume, confirm);
     }
 
+    /// Fails the requests that wait for this member's client of a shared pool, if that client was
+    /// fenced. Leaves a client that still has access alone.
+    ///
+    /// @throws dev.pileus.api.ApiException if it cannot tell whether the client was fenced
+    default void abortFencedClient() {}
+
     /// Changes a volume's quota, also while it is mounted.
     ///
     /// @param bytes 0 for no quota

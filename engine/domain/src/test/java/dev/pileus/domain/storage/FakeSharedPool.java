@@ -19,6 +19,9 @@ public final class FakeSharedPool {
     /// Runs between the confirmation of a fence and its effect, and may throw.
     public volatile Runnable whileBlocklisting = () -> {};
 
+    /// Runs when a member aborts its fenced client, and may throw.
+    public volatile Runnable whileAborting = () -> {};
+
     public volatile Optional<String> idmapObstacle = Optional.empty();
 
     private final Path folder;
@@ -119,6 +122,11 @@ public final class FakeSharedPool {
             } else {
                 fence(volume, confirm);
             }
+        }
+
+        @Override
+        public void abortFencedClient() {
+            whileAborting.run();
         }
 
         private void revoke(Predicate<Mount> which, Runnable confirm) {

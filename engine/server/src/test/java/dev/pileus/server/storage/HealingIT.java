@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -28,7 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 @RealCeph
 class HealingIT {
     /// Counts its boots. Keeps creating and deleting files, and appends a line to `/root/log` and
-    /// to `/data/BOOT` as soon as the previous one is on disk.
+    /// to `/data/BOOT` as soon as the previous one is on disk. Holds a file of `/data` open, so
+    /// that it cannot end without an answer from that volume.
     private static final String INIT =
             """
             #!/bin/sh
@@ -36,6 +38,7 @@ class HealingIT {
             echo boot >>/root/boots
             sync /sbin/init /root/boots
             boot=$(wc -l </root/boots)
+            exec 3>/data/open$boot
             sleep 3600 &
             n=0
             while sleep 0.2; do
@@ -135,8 +138,15 @@ class HealingIT {
         assertThat(incus("exec", "c2", "--", "cat", "/data/1")).isEqualTo(shared);
         assertThat(lines(home, "c2", "log")).containsAll(written);
 
-        cluster.reconnect("m1");
-        restoreAndCheck("c2", "m1", home, folder);
+        // a blocklisted ceph-fuse may never answer again
+        var client = processes("ceph-fuse", "m1", "storage-pools/fs").findFirst().orElseThrow();
+        Command.of("kill", "-STOP", Long.toString(client.pid())).output();
+        try {
+            cluster.reconnect("m1");
+            restoreAndCheck("c2", "m1", home, folder);
+        } finally {
+            client.destroyForcibly();
+        }
     }
 
     private static void launchWriter(String name, String member, String dataPool, Path folder)
@@ -215,10 +225,18 @@ class HealingIT {
     }
 
     private static boolean hasContainer(String member, String name) {
-        var monitor = "[lxc monitor] " + cluster.member(member).stateDir() + "/";
+        return processes("[lxc monitor] ", member, " " + name).findAny().isPresent();
+    }
+
+    private static Stream<ProcessHandle> processes(String program, String member, String lastWord) {
+        var own = " " + cluster.member(member).stateDir() + "/";
         return ProcessHandle.allProcesses()
-                .map(HealingIT::commandLine)
-                .anyMatch(line -> line.startsWith(monitor) && line.endsWith(" " + name));
+                .filter(process -> {
+                    var line = commandLine(process);
+                    return line.startsWith(program)
+                            && line.contains(own)
+                            && line.endsWith(lastWord);
+                });
     }
 
     private static String commandLine(ProcessHandle process) {

@@ -51,6 +51,10 @@ public final class Blocklist {
         client.run(CEPH, "osd", "blocklist", "add", clientAddress(address), Long.toString(seconds));
     }
 
+    public boolean contains(String address) {
+        return isListed(client.query(CEPH, "osd", "dump"), address);
+    }
+
     /// Adds clients to the blocklist, and waits until every OSD that is up rejects them.
     ///
     /// @throws ApiException if that cannot be proved
@@ -58,7 +62,7 @@ public final class Blocklist {
         addresses.forEach(this::add);
         var map = client.query(CEPH, "osd", "dump");
         for (var address : addresses) {
-            if (!map.path("blocklist").has(clientAddress(address))) {
+            if (!isListed(map, address)) {
                 throw new ApiException(500, "Ceph has not blocklisted the client " + address);
             }
         }
@@ -94,6 +98,10 @@ public final class Blocklist {
                 .filter(status -> Long.parseLong(status.group(2)) >= epoch)
                 .map(status -> Integer.valueOf(status.group(1)))
                 .collect(Collectors.toSet());
+    }
+
+    private static boolean isListed(JsonNode map, String address) {
+        return map.path("blocklist").has(clientAddress(address));
     }
 
     private static Set<Integer> upOsds(JsonNode map) {

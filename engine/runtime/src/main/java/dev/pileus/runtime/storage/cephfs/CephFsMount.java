@@ -96,13 +96,21 @@ record CephFsMount(CephClient client, CephFsKeys keys, String directory, Path po
 
     /// Detaches the mount. Its client ends once no container uses it.
     void unmount() {
+        detach("--lazy");
+    }
+
+    /// Detaches the mount, and fails all present and future requests to its client, also those of
+    /// containers. What the client has not written is lost.
+    void abort() {
+        detach("--lazy", "--force");
+    }
+
+    private void detach(String... options) {
         if (isMounted()) {
-            client.host()
-                    .run(
-                            UMOUNT,
-                            "--lazy",
-                            "--no-canonicalize",
-                            MountPoints.below(point).getLast().toString());
+            var arguments = new ArrayList<>(List.of(options));
+            arguments.add("--no-canonicalize");
+            arguments.add(MountPoints.below(point).getLast().toString());
+            client.host().run(UMOUNT, arguments.toArray(String[]::new));
         }
     }
 }

@@ -205,6 +205,11 @@ final class CephFsVolumes extends MountedVolumes {
     }
 
     @Override
+    public void abortFencedClient() {
+        pool.abortIfFenced();
+    }
+
+    @Override
     public void resize(VolumeName volume, long bytes) {
         files.setAttribute(mount(volume), QUOTA, bytes);
         flushEntry(volume);

@@ -51,6 +51,11 @@ record MemberClients(CephClient client, CephFsKeys keys) {
         recorded.ifPresent(address -> new Blocklist(client).fence(List.of(address)));
     }
 
+    /// Returns whether the recorded client of this member is blocklisted.
+    boolean isOwnFenced() {
+        return address(keys.member()).filter(new Blocklist(client)::contains).isPresent();
+    }
+
     private Optional<String> address(String member) {
         return Optional.ofNullable(records().get(key(member))).map(JsonNode::asString);
     }

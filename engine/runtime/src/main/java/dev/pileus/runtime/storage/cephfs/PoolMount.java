@@ -26,7 +26,7 @@ record PoolMount(CephFsMount mount, MemberClients clients) {
                 () -> {
                     if (!mount.isMounted() || !mount.isAlive()) {
                         REGISTERED.remove(mount.point());
-                        mount.unmount();
+                        mount.abort();
                         mount.mount();
                     }
                     if (!REGISTERED.contains(mount.point())) {
@@ -36,10 +36,23 @@ record PoolMount(CephFsMount mount, MemberClients clients) {
                 });
     }
 
+    /// Aborts the client if Ceph has blocklisted it. The client itself is not asked, since it may
+    /// never answer.
+    void abortIfFenced() {
+        PathLocks.run(
+                mount.point(),
+                () -> {
+                    if (mount.isMounted() && clients.isOwnFenced()) {
+                        REGISTERED.remove(mount.point());
+                        mount.abort();
+                    }
+                });
+    }
+
     /// Fails with 500 if the CephFS client has died or was fenced. Called after files were reported
     /// missing, since a blocklisted client reports that for every file.
     void confirmAbsences() {
-        if (!mount.isAlive()) {
+        if (!mount.isAlive() || !mount.isMounted()) {
             throw new ApiException(
                     500, "This member has lost its connection to the CephFS; try again");
         }

@@ -12,6 +12,7 @@ import dev.pileus.domain.storage.VolumeName.Purpose;
 import dev.pileus.runtime.storage.VolumeDriverContract;
 import dev.pileus.runtime.storage.ceph.CephMember;
 import dev.pileus.testkit.CephCluster;
+import dev.pileus.testkit.Command;
 import dev.pileus.testkit.RealCeph;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -145,6 +146,40 @@ class CephFsVolumesIT extends VolumeDriverContract {
         store(other.volumes().mount(volume).resolve("f"), "three");
         other.leave();
         assertThat(read(volume)).isEqualTo("three");
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(other.traces()).isEmpty());
+    }
+
+    @Test
+    void abortsAClientOnlyOnceItIsFencedAndEvenIfItHangs() throws Exception {
+        var volume = filled("a", "one");
+        var other = another().join();
+        var volumes = other.volumes();
+        var file = volumes.mount(volume).resolve("f");
+        volumes.abortFencedClient();
+        store(file, "two");
+        var client = Long.toString(other.clients().getFirst().pid());
+
+        // cannot end before the client has confirmed the closing of its file
+        var user =
+                new ProcessBuilder("sh", "-c", "exec 3>>$0; echo open; read line", file.toString())
+                        .start();
+        assertThat(user.inputReader().readLine()).isEqualTo("open");
+        Command.of("kill", "-STOP", client).output();
+        try {
+            driver().fence(volume, other.id(), () -> {});
+            user.destroyForcibly();
+            assertThat(user.waitFor(Duration.ofSeconds(1))).isFalse();
+
+            volumes.abortFencedClient();
+
+            assertThat(user.waitFor(Duration.ofMinutes(1))).isTrue();
+        } finally {
+            Command.of("kill", "-CONT", client).output();
+        }
+
+        assertThat(volumes.mount(volume).resolve("f")).hasContent("two");
+        other.leave();
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> assertThat(other.traces()).isEmpty());
     }
