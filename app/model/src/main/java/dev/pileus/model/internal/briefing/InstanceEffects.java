@@ -10,8 +10,10 @@ import dev.pileus.model.instances.PowerChange;
 import dev.pileus.model.internal.effect.Affected;
 import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.effect.Effect.Kind;
+import dev.pileus.model.internal.forecast.start.StartForecast;
 import dev.pileus.model.internal.instances.copies.CopyRequest;
 import dev.pileus.model.internal.instances.copies.SnapshotCopy;
+import dev.pileus.model.internal.maintenance.RiskEffects;
 import dev.pileus.model.internal.maintenance.RsyncLosses;
 import dev.pileus.model.internal.snapshots.RollbackPlan;
 import dev.pileus.model.internal.wiring.Requests;
@@ -21,13 +23,15 @@ import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The effects of the released plans for instances, custom volumes and their snapshots.
 final class InstanceEffects {
     private InstanceEffects() {}
 
-    static List<Effect> of(PowerChange plan) {
+    static List<Effect> of(PowerChange plan, ClusterImage image) {
         var effects = new ArrayList<Effect>();
         for (var instance : plan.instances()) {
             var subject = Affected.of(instance);
@@ -50,7 +54,24 @@ final class InstanceEffects {
                             ? effect
                             : effect.because(Phrase.of("instances.effect.forced")));
         }
+        var failures = failedRestarts(plan, image);
+        var failing = failures.stream().map(Effect::subject).collect(Collectors.toSet());
+        effects.removeIf(effect -> failing.contains(effect.subject()));
+        effects.addAll(failures);
         return effects;
+    }
+
+    /// Returns the outages of instances that their members will refuse to start again.
+    private static List<Effect> failedRestarts(PowerChange plan, ClusterImage image) {
+        if (plan.power() != PowerChange.Power.RESTART) {
+            return List.of();
+        }
+        var instances =
+                plan.instances().stream().flatMap(key -> image.instance(key).stream()).toList();
+        var converter = new RiskEffects(Kind.DOWN, Set.of());
+        return StartForecast.failedStarts(image, instances).stream()
+                .flatMap(risk -> converter.of(risk).stream())
+                .toList();
     }
 
     static List<Effect> of(InstanceDeletion plan) {

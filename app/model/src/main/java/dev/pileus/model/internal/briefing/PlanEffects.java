@@ -54,7 +54,7 @@ public final class PlanEffects {
         return switch (part) {
             case Affecting affecting -> affecting.effects(image);
             case ReopenedPlan reopened -> of(reopened.current(), image);
-            case PowerChange plan -> InstanceEffects.of(plan);
+            case PowerChange plan -> InstanceEffects.of(plan, image);
             case InstanceDeletion plan -> InstanceEffects.of(plan);
             case InstanceEdit plan -> InstanceEffects.of(plan, image);
             case RollbackPlan plan -> InstanceEffects.of(plan);

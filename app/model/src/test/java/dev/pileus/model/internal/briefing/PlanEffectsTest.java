@@ -45,6 +45,27 @@ class PlanEffectsTest {
     }
 
     @Test
+    void aRestartSaysWhichInstancesWillNotStartAgain() {
+        String[] nic = {"type=nic", "network=br0", "ipv4.address=10.0.0.5"};
+        scene.network("br0", "bridge")
+                .running("m1", "db")
+                .add(Guest.running("web").on("m1").device("eth0", nic));
+        var restart =
+                InstanceRequest.ChangePower.of(Power.RESTART, scene.image().instances(), false);
+        assertThat(effects(restart)).containsExactly("RESTARTS db, web restart");
+
+        scene.add(Guest.stopped("web-restored").on("m1").device("eth0", nic));
+
+        assertThat(effects(restart))
+                .satisfiesExactly(
+                        line ->
+                                assertThat(line)
+                                        .startsWith("DOWN web stays stopped")
+                                        .contains("web-restored has the address 10.0.0.5"),
+                        line -> assertThat(line).isEqualTo("RESTARTS db restarts"));
+    }
+
+    @Test
     void aSnapshotsRestoreOrDeletionDoesNotDeleteItsInstance() {
         scene.running("m1", "web");
 

@@ -132,12 +132,17 @@ public final class StartForecast {
         return prospect;
     }
 
-    /// Returns why the server refuses to start instances on their own members.
+    /// Returns those of the [#failedStarts] whose cause Health reports.
     public static List<StartRisk> refusedStarts(ClusterImage image, List<Instance> instances) {
+        return failedStarts(image, instances).stream().filter(StartRisk::isRefusal).toList();
+    }
+
+    /// Returns why instances are certain not to start on their own members.
+    public static List<StartRisk> failedStarts(ClusterImage image, List<Instance> instances) {
         var starts = ofMoves(image);
         instances.forEach(instance ->
                 starts.add(instance, List.of(instance.location()), ArrivalMode.STARTED));
-        return starts.risks().stream().filter(StartRisk::isRefusal).toList();
+        return starts.risks().stream().filter(StartRisk::isCertain).toList();
     }
 
     /// Returns the risks of all arrivals so far, failures before outages, the surest first.
