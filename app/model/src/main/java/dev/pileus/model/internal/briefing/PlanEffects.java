@@ -6,6 +6,7 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.definitions.DefinitionDeletion;
 import dev.pileus.model.definitions.DefinitionPlan;
+import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.definitions.VolumeBatch;
 import dev.pileus.model.definitions.VolumeChange;
 import dev.pileus.model.exports.ExportPlan;
@@ -22,6 +23,7 @@ import dev.pileus.model.internal.effect.PlanWrapper;
 import dev.pileus.model.internal.members.MemberMaintenance;
 import dev.pileus.model.internal.members.RemovalPlan;
 import dev.pileus.model.internal.members.RemovalTasks;
+import dev.pileus.model.internal.resource.BridgeSubnets;
 import dev.pileus.model.internal.snapshots.RollbackPlan;
 import dev.pileus.model.members.GroupEdit;
 import dev.pileus.model.members.MaintenancePlan;
@@ -81,6 +83,8 @@ public final class PlanEffects {
             case SharedEdit plan -> ClusterEffects.of(plan, image);
             case CertificateChange plan -> ClusterEffects.of(plan, image);
             case ClientRevocation plan -> ClusterEffects.of(plan);
+            case DefinitionPlan plan when plan.wanted().kind() == DefinitionRequest.Kind.NETWORK ->
+                    BridgeSubnets.overlapsOfNew(plan.wanted(), image);
             case DefinitionPlan plan ->
                     plan.wanted().wiped().stream()
                             .map(Affected.Type.DISK::named)

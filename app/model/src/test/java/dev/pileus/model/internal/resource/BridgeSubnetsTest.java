@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.ConfigUpdate;
 import dev.pileus.model.definitions.DefinitionRequest;
+import dev.pileus.model.internal.briefing.Briefings;
 import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.plan.Scene;
@@ -50,6 +51,18 @@ class BridgeSubnetsTest {
     }
 
     @Test
+    void warnsOfANewBridgeThatOverlapsAnother() {
+        scene.bridge("br0", Map.of("ipv4.address", "10.0.2.1/24"));
+
+        assertThat(effects(create("bridge", "ipv4.address", "10.0.2.129/25")))
+                .singleElement()
+                .asString()
+                .startsWith("DOWN br0 may be disrupted Its subnet 10.0.2.0/24 overlaps");
+        assertThat(effects(create("bridge", "ipv4.address", "10.0.3.1/24"))).isEmpty();
+        assertThat(effects(create("ovn", "ipv4.address", "10.0.2.1/24"))).isEmpty();
+    }
+
+    @Test
     void refusesAnEditThatMovesAnUnusedBridgeThere() {
         scene.bridge("br0", Map.of("ipv4.address", "10.0.2.1/24"));
 
@@ -86,6 +99,11 @@ class BridgeSubnetsTest {
 
         assertThat(obstacles(ovn)).contains("No answer from m3.");
         assertThat(subtitle(ovn)).doesNotContain("only be defined");
+    }
+
+    private List<String> effects(ChangeRequest request) {
+        var image = scene.image();
+        return Briefings.effects(Requests.reviewed(request, PlanFacts.of(image, "")), image);
     }
 
     private String subtitle(ChangeRequest request) {
