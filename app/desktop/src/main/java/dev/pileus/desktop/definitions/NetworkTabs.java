@@ -11,11 +11,13 @@ import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.internal.calls.Reads;
+import dev.pileus.model.internal.network.AbsentInterface;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.stream.Stream;
@@ -112,10 +114,14 @@ final class NetworkTabs {
             boolean up = state.state().equals("up");
             return new LinkState(member, up ? Tone.OK : Tone.CAUTION, lines(state, up));
         } catch (ClientException failure) {
-            return failure.isNotFound()
-                    ? new LinkState(
-                            member, Tone.NEUTRAL, List.of(Phrase.of("definitions.traffic.unused")))
-                    : new LinkState(member, Tone.DANGER, List.of(ErrorTexts.of(failure)));
+            var image = context.image();
+            var why =
+                    image.definitions()
+                            .network(network.project(), network.name())
+                            .filter(_ -> failure.isNotFound())
+                            .map(listed -> AbsentInterface.of(listed, target, image))
+                            .orElse(new Remark(Tone.DANGER, ErrorTexts.of(failure)));
+            return new LinkState(member, why.tone(), List.of(why.headline()));
         }
     }
 
