@@ -94,7 +94,7 @@ class PublishedPortsIT {
         publish(FORWARD, 8081, "198.51.100.77");
         expect(FORWARD, 8081, "No instance has this address", "");
         publish(FORWARD, 8082, "198.51.100.3");
-        expect(FORWARD, 8082, "shop has not taken this address", "");
+        expect(FORWARD, 8082, "shop has not taken its address", "");
         client("stop --force shop");
         expect(FORWARD, 8082, "shop is not running", "");
         client("start shop");

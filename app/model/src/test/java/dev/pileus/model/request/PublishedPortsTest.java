@@ -266,6 +266,49 @@ class PublishedPortsTest {
     }
 
     @Test
+    void warnsOfAForwardOnTheAddressOfAnotherMember() throws Exception {
+        scene.member("m2", "url", "https://192.0.2.5:8443");
+        var port = ports("protocol=tcp target_address=10.99.0.2 listen_port=80");
+        var astray = new ForwardKind.Id("default", "br0", "192.0.2.5", "m1");
+        var home = new ForwardKind.Id("default", "br0", "192.0.2.5", "m2");
+
+        assertThat(LiveRequests.said(plan(new ResourceRequest.Create(astray, port)).cautions()))
+                .contains("belongs to m2, but the forward is on m1");
+        assertThat(LiveRequests.said(plan(new ResourceRequest.Create(home, port)).cautions()))
+                .doesNotContain("belongs to");
+    }
+
+    /// The forward's port 8080 leads to port 80 of `web`, and the load balancer has a second
+    /// backend.
+    @ParameterizedTest
+    @CsvSource({"443, true", "80, false"})
+    void anAclEditNamesThePortsThatItBlocks(String allowed, boolean blocks) throws Exception {
+        changeWeb(web -> {
+            web.withObject("/expanded_devices/eth0").put("ipv4.address", "198.51.100.2");
+            web.withObject("devices").set("eth0", web.at("/expanded_devices/eth0"));
+        });
+        var rule = AclRule.parse("action=allow protocol=tcp destination_port=" + allowed);
+        var update = new NetworkAcl.Update("", List.of(rule), List.of(), Map.of());
+        var edit = new ResourceRequest.Edit(new NetworkAcl.Id("default", "a"), update, "");
+        try (var script = script();
+                var client = script.client()) {
+            var ports =
+                    Briefings.effects(plan(edit), image(client)).stream()
+                            .filter(line -> line.contains("answering"));
+
+            var why = " ACL a will block connections to the instance.";
+            assertThat(ports)
+                    .isEqualTo(
+                            blocks
+                                    ? List.of(
+                                            "DOWN 192.0.2.130:8080 stops answering" + why,
+                                            "DOWN 192.0.2.131:80, 192.0.2.131:8080 may stop answering"
+                                                    + why)
+                                    : List.of());
+        }
+    }
+
+    @Test
     void keepsUnknownFieldsThroughASavedPlan(@TempDir Path folder) throws Exception {
         var stored = (ObjectNode) answers.path("networks/ovn0/forwards").path(0);
         stored.put("later", 1).withObject("/ports/0").put("weight", 3);

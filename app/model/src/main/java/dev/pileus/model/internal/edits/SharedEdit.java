@@ -300,9 +300,16 @@ public record SharedEdit(
                 .anyMatch(change -> !change.is(SharedConfig.Section.DESCRIPTION));
     }
 
-    /// Returns an effect for each disrupted instance that is not known to be stopped.
+    /// Returns an effect for each published port that the edit blocks, and for each disrupted
+    /// instance that is not known to be stopped.
     public List<Effect> disruptions(ClusterImage image) {
-        var effects = new ArrayList<Effect>();
+        var targets =
+                users.stream()
+                        .filter(User::isDisrupted)
+                        .flatMap(user -> image.instance(user.instance()).stream())
+                        .toList();
+        var attachments = new AttachmentEffects(write.changes(), image);
+        var effects = new ArrayList<>(attachments.blockedPorts(write.kind(), subject(), targets));
         for (var entry : disrupted().entrySet()) {
             var caution = caution(entry.getKey(), entry.getValue());
             entry.getValue().stream()

@@ -122,17 +122,13 @@ record ListenerReview(NetworkItem.Id id, Network network, ClusterImage image) {
     }
 
     /// Returns whether a route takes over the port of a member's API or SSH server.
-    private boolean captures(PortRoute route, MemberImage member) {
-        var url = member.member().url().replaceAll("https://|[\\[\\]]", "");
-        int colon = url.lastIndexOf(':');
-        return colon > 0
-                && IpLiterals.normalized(url.substring(0, colon)).equals(id.name())
+    private static boolean captures(PortRoute route, MemberImage member) {
+        var api = member.member().url().replaceFirst(".*:", "");
+        return route.listensAt(member)
                 && (route.isDefault()
                         || (route.protocol().equals("tcp")
                                 && PortAccess.ports(route.ports())
-                                        .intersects(
-                                                PortAccess.ports(
-                                                        SSH + "," + url.substring(colon + 1)))));
+                                        .intersects(PortAccess.ports(SSH + "," + api))));
     }
 
     /// Returns the first malformed or conflicting value. Which listen addresses an uplink permits

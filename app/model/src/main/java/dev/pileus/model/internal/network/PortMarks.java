@@ -15,6 +15,7 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,6 +37,12 @@ public final class PortMarks {
         var doubt = doubt(route.owner());
         if (doubt.isPresent()) {
             return unknown(doubt.get());
+        }
+        var owners =
+                image.members().stream().filter(route::listensAt).map(MemberImage::name).toList();
+        var member = route.owner().member();
+        if (!member.isEmpty() && !owners.isEmpty() && !owners.contains(member)) {
+            return Remark.caution("networks.mark.foreign", owners.getFirst(), member);
         }
         var marks = route.targets().stream().map(target -> of(route, target)).toList();
         if (marks.size() <= 1) {
@@ -157,13 +164,7 @@ public final class PortMarks {
     }
 
     private Remark access(PortRoute route, PortRoute.Target target, AttachedNic nic) {
-        var access =
-                PortAccess.of(
-                        nic,
-                        route.protocol(),
-                        new PortAccess.Destination(route.owner().name(), route.ports()),
-                        new PortAccess.Destination(target.address(), target.ports()),
-                        image);
+        var access = route.access(target, nic, image, Map.of());
         var acls = String.join(", ", access.acls());
         return switch (access.level()) {
             case UNFILTERED -> new Remark(Tone.OK, Phrase.verbatim(""));
@@ -180,7 +181,8 @@ public final class PortMarks {
     private Optional<Remark> delivery(PortRoute route, PortRoute.Target target, AttachedNic nic) {
         boolean used = book.uses(nic, target.address());
         if (!used && book.hasReport(nic)) {
-            return Optional.of(Remark.caution("networks.mark.unused", nic.title()));
+            return Optional.of(
+                    Remark.caution("networks.mark.unused", nic.title(), target.address()));
         }
         if (book.mayFilter(nic, target.address())) {
             return Optional.of(unknown(Phrase.of("networks.doubt.filter", nic.title())));

@@ -7,9 +7,12 @@ import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.network.acl.AttachedNic;
 import dev.pileus.model.internal.network.acl.PortAccess;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -80,9 +83,29 @@ public record PortRoute(NetworkItem.Id owner, String protocol, String ports, Lis
         if (targets.isEmpty() || (isDefault() ? caught : closed.isEmpty())) {
             return Optional.empty();
         }
-        var outage =
-                Effect.of(Effect.Kind.DOWN, Affected.Type.PORT.named(address()), "effect.silent");
-        return Optional.of(outage.certainIf(!caught && closed.equals(PortAccess.ports(ports))));
+        return Optional.of(outage().certainIf(!caught && closed.equals(PortAccess.ports(ports))));
+    }
+
+    Effect outage() {
+        return Effect.of(Effect.Kind.DOWN, Affected.Type.PORT.named(address()), "effect.silent");
+    }
+
+    /// Returns whether the ACLs let connections reach a target; see [PortAccess#of].
+    PortAccess access(
+            Target target, AttachedNic nic, ClusterImage image, Map<Subject, Record> edited) {
+        return PortAccess.of(
+                nic,
+                protocol,
+                new PortAccess.Destination(owner.name(), ports),
+                new PortAccess.Destination(target.address(), target.ports()),
+                image,
+                edited);
+    }
+
+    /// Returns whether the listen address is that of a member's API.
+    boolean listensAt(MemberImage member) {
+        var host = member.member().url().replaceAll("https://|[\\[\\]]|:\\d+$", "");
+        return IpLiterals.normalized(host).equals(owner.name());
     }
 
     /// Returns a text such as `web-1, web-2 · port 8443`.

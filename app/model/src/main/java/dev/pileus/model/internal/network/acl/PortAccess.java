@@ -1,6 +1,7 @@
 package dev.pileus.model.internal.network.acl;
 
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Subject;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -44,33 +45,37 @@ public record PortAccess(Level level, List<String> acls) {
     /// an OVN network's uplink see the listen address.
     ///
     /// @param protocol empty for all
+    /// @param edited the writable part of an ACL, network, profile or instance, which replaces the
+    ///   listed one
     public static PortAccess of(
             AttachedNic nic,
             String protocol,
             Destination listen,
             Destination target,
-            ClusterImage image) {
+            ClusterImage image,
+            Map<Subject, Record> edited) {
         var kind = NetworkAclKind.INSTANCE;
         var topology =
                 AclTopology.of(
                         image.definitions(),
                         kind.doubt(image).isEmpty() ? kind.in(image) : List.of(),
-                        Map.of());
+                        edited);
         var project = nic.instance().project();
-        var names =
-                topology.filtering(project, nic.keys()).stream().map(NetworkAcl.Id::name).toList();
+        var keys =
+                edited.isEmpty()
+                        ? nic.keys()
+                        : topology.nics(nic.instance()).getOrDefault(nic.name(), Map.of());
+        var names = topology.filtering(project, keys).stream().map(NetworkAcl.Id::name).toList();
         if (names.isEmpty()) {
             return new PortAccess(Level.UNFILTERED, names);
         }
-        var filters = topology.filters(project, nic.keys(), NetworkAcl.Direction.INGRESS);
+        var filters = topology.filters(project, keys, NetworkAcl.Direction.INGRESS);
         boolean ovn = filters.port().ovn();
         var atPort = level(filters.port(), protocol, target);
         var atBoundary = level(filters.boundary(), protocol, ovn ? listen : target);
         // The names run from the NIC outwards.
         int inner =
-                ovn
-                        ? topology.attached(project, nic.keys()).size()
-                        : NetworkAcl.attached(nic.keys()).size();
+                ovn ? topology.attached(project, keys).size() : NetworkAcl.attached(keys).size();
         int order = atPort.compareTo(atBoundary);
         var deciding =
                 names.subList(order < 0 ? inner : 0, order > 0 ? inner : names.size()).stream()
