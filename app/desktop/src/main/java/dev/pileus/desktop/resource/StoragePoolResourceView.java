@@ -13,6 +13,7 @@ import dev.pileus.model.text.Phrase;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
 
 /// Shows storage pools.
@@ -25,22 +26,24 @@ final class StoragePoolResourceView extends ResourceView<StoragePool> {
     ///
     /// @param used bytes, summed over the members that report usage
     /// @param total bytes, summed over the members that report usage
+    /// @param partial whether the sums lack a member
     /// @param fullest the member with the highest percentage in use
-    private record Row(StoragePool pool, long used, long total, Fill fullest) {
+    private record Row(StoragePool pool, long used, long total, boolean partial, Fill fullest) {
         static Row of(StoragePool pool, ClusterImage image) {
+            // Counts a shared pool once, since every member reports the same usage for it.
+            int counted = image.capabilities().isShared(pool) ? 1 : image.members().size();
             var usages =
                     image.members().stream()
                             .flatMap(member -> member.load().stream())
                             .flatMap(load ->
                                     Optional.ofNullable(load.pools().get(pool.name())).stream())
-                            // Counts a shared pool once, since every member reports the same usage
-                            // for it.
-                            .limit(image.capabilities().isShared(pool) ? 1 : image.members().size())
+                            .limit(counted)
                             .toList();
             return new Row(
                     pool,
                     usages.stream().mapToLong(Usage::used).sum(),
                     usages.stream().mapToLong(Usage::total).sum(),
+                    usages.size() < counted,
                     Fill.fullest(pool, image));
         }
     }
@@ -88,8 +91,8 @@ final class StoragePoolResourceView extends ResourceView<StoragePool> {
                                 row -> States.definition(row.pool().status()),
                                 row -> row.pool().status()),
                         Column.of("driver", row -> row.pool().driver()),
-                        Column.bytes("occupied", Row::used),
-                        Column.bytes("size", Row::total),
+                        sum("occupied", Row::used),
+                        sum("size", Row::total),
                         new Column<>(
                                 "fullest",
                                 row -> row.fullest().text(),
@@ -101,6 +104,20 @@ final class StoragePoolResourceView extends ResourceView<StoragePool> {
                         Column.of("description", row -> row.pool().description())),
                 Row::of,
                 Row::pool);
+    }
+
+    /// Returns a column of bytes, in which a sum that lacks a member is marked as a lower bound.
+    private static Column<Row> sum(String id, Function<Row, Long> bytes) {
+        var plain = Column.bytes(id, bytes);
+        return new Column<>(
+                id,
+                row ->
+                        row.partial() && bytes.apply(row) > 0
+                                ? Phrase.of("views.atLeast", plain.text().apply(row))
+                                : plain.text().apply(row),
+                _ -> "",
+                Comparator.comparing(bytes),
+                Column.Manner.plain());
     }
 
     @Override
