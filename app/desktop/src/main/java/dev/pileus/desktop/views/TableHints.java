@@ -7,6 +7,7 @@ import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,6 +18,8 @@ import javafx.scene.layout.VBox;
 
 /// Provides the placeholder of an empty table, and the warning above rows that may be stale.
 final class TableHints {
+    private static final int MOST_NAMED = 3;
+
     private final String name;
     private final TableDefinition<?> table;
     private final Messages messages;
@@ -61,12 +64,14 @@ final class TableHints {
                         .map(reason -> messages.text("views.stale", reason))
                         .stream();
         var silent =
-                concernsMembers()
-                        ? image.members().stream()
-                                .flatMap(member -> States.silence(member).stream())
-                                .map(messages::text)
-                        : Stream.<String>empty();
-        return Stream.concat(unread, silent).collect(Collectors.joining("\n"));
+                image.members().stream()
+                        .filter(_ -> concernsMembers())
+                        .flatMap(member -> States.silence(member).stream())
+                        .map(messages::text)
+                        .toList();
+        var named = messages.text(Phrase.firstOf(silent, MOST_NAMED, "\n"));
+        return Stream.concat(unread, Stream.of(named).filter(text -> !text.isEmpty()))
+                .collect(Collectors.joining("\n"));
     }
 
     /// Returns whether the rows could not be refreshed, and so hold the last known values.

@@ -7,9 +7,14 @@ import dev.pileus.desktop.SampleCluster;
 import dev.pileus.desktop.SampleConsole;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.shell.View;
+import dev.pileus.model.plan.Scene;
+import dev.pileus.model.plan.Software;
+import dev.pileus.model.store.UnreadPart;
 import java.nio.file.Path;
+import javafx.scene.control.Label;
 import javafx.scene.layout.Region;
 import javafx.scene.paint.Color;
+import javafx.scene.text.Text;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +36,24 @@ class StaleRowsIT {
 
             console.show(SampleCluster.image());
             assertThat(dotColour(console, "ok")).isEqualTo(green);
+        }
+    }
+
+    @Test
+    void theWarningNamesTheFirstSilentMembersInFull(@TempDir Path settings) {
+        try (var console = SampleConsole.usual(settings)) {
+            Desktop.act(() -> console.shell().views().show(View.Place.MEMBERS));
+            console.show(
+                    Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3", "m4", "m5", "m6")
+                            .silent("m2", "m3", "m4", "m5", "m6")
+                            .unread(UnreadPart.Part.MEMBERS, "timeout")
+                            .image());
+            console.photograph("members-silent");
+
+            var warning = console.find(".table-caution", Label.class);
+            assertThat(FxThread.ask(() -> ((Text) warning.lookup(".text")).getText()))
+                    .contains("m2", "m3", "m4")
+                    .endsWith("2 more");
         }
     }
 
