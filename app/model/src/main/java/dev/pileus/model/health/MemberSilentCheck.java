@@ -9,14 +9,15 @@ import dev.pileus.model.text.Phrase;
 import java.util.Locale;
 
 /// Finds members that do not answer although their status is not Offline. Servers never report
-/// Offline for a member in maintenance.
+/// Offline for a member in maintenance. While the cluster cannot be read, no status counts.
 final class MemberSilentCheck implements HealthCheck {
     @Override
     public void run(CheckRun run) {
         boolean current = run.hasCluster();
         for (var member : run.image().members()) {
             var reachability = member.reachability();
-            if (member.condition() == MemberStatus.OFFLINE || OwnWorkFindings.outage(run, member)) {
+            if ((current && member.condition() == MemberStatus.OFFLINE)
+                    || OwnWorkFindings.outage(run, member)) {
                 continue;
             }
             if (reachability.hasFailed()
@@ -49,7 +50,9 @@ final class MemberSilentCheck implements HealthCheck {
                                 ? "health.silent.maintenance"
                                 : "health.silent",
                         member.name()),
-                Phrase.of("health.silent.evidence", status),
+                member.reachability().probe() == Reachability.Probe.DIRECT
+                        ? Phrase.of("health.silent.direct")
+                        : Phrase.of("health.silent.evidence", status),
                 Remedy.diagnose(Phrase.of("health.silent.advice"), member.name()));
     }
 }

@@ -18,6 +18,7 @@ import dev.pileus.model.store.UnreadPart.Part;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// The checks of members, the database, certificates and settings.
@@ -62,6 +63,19 @@ class ClusterChecksTest {
         assertThat(cluster.outcome(code)).isEqualTo("unchecked");
         cluster.scene.silent("m3").justSilent("m2");
         assertThat(cluster.outcome(code)).isEqualTo("error m2, error m3");
+    }
+
+    @Test
+    void anOfflineMemberIsStillReportedOnceTheQuorumIsLost() {
+        cluster.scene
+                .status("Offline", "m3")
+                .interrupted(new Trouble.NoLeader("no leader"))
+                .reach(
+                        Reachability.silent(Reachability.Probe.DIRECT, Optional.empty()),
+                        "m2",
+                        "m3");
+
+        assertThat(cluster.outcome(CheckCode.MEMBER_SILENT)).startsWith("error m2, error m3");
     }
 
     @Test
