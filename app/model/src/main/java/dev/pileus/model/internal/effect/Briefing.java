@@ -105,9 +105,9 @@ public record Briefing(
     }
 
     /// Returns the lines to show below the headline. A first danger that is all of the headline is
-    /// not repeated, if a further danger follows.
+    /// not repeated, unless a caution follows, which would then read as its reason.
     public List<Line> linesBelow() {
-        if (lines.size() < 2 || lines.get(1).remark().tone() != Tone.DANGER) {
+        if (lines.isEmpty() || (lines.size() > 1 && lines.get(1).remark().tone() == Tone.CAUTION)) {
             return lines;
         }
         var first = lines.getFirst().remark().headline();

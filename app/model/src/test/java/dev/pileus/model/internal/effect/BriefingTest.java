@@ -45,6 +45,10 @@ class BriefingTest {
 
         assertThat(ENGLISH.text(briefing.headline())).isEqualTo("It will be incomplete.");
         assertThat(briefing.linesBelow()).containsExactly(Briefing.Line.of(reason));
+        assertThat(Briefing.of(List.of(), List.of(verdict), ENGLISH).linesBelow()).isEmpty();
+        var other = remark(Tone.CAUTION, "The disk is slow.");
+        assertThat(Briefing.of(List.of(), List.of(verdict, other), ENGLISH).linesBelow())
+                .hasSize(2);
     }
 
     @Test
