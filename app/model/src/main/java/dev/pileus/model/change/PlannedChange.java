@@ -120,6 +120,8 @@ public interface PlannedChange {
         /// The characters kept at the end of a longer detail, where servers put the cause.
         private static final int KEPT_END = 400;
 
+        private static final int MOST_LINES = 3;
+
         public Outcome {
             remarks = List.copyOf(remarks);
             states = Map.copyOf(states);
@@ -152,7 +154,11 @@ public interface PlannedChange {
         public Phrase summary() {
             return new Phrase.Told(messages -> {
                 var first = remarks.getFirst();
-                var detail = messages.text(ErrorTexts.reason(first.detail()));
+                var reason = messages.text(ErrorTexts.reason(first.detail()));
+                var detail =
+                        reason.lines().count() > MOST_LINES
+                                ? reason.replaceAll("\\s+", " ")
+                                : reason;
                 var told =
                         detail.length() > LONGEST_DETAIL
                                 ? detail.substring(0, LONGEST_DETAIL - KEPT_END)
