@@ -3,6 +3,7 @@ package dev.pileus.command;
 import dev.pileus.model.internal.effect.Briefing;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,7 +19,11 @@ final class BriefingText {
 
     static List<String> lines(Briefing briefing, Messages messages, boolean withGrounds) {
         var texts = new ArrayList<String>();
-        for (var line : briefing.linesBelow()) {
+        // Repeats the headline if no other line would be labelled as a danger.
+        boolean labelled =
+                briefing.linesBelow().stream()
+                        .anyMatch(line -> line.remark().tone() == Tone.DANGER);
+        for (var line : labelled ? briefing.linesBelow() : briefing.lines()) {
             texts.add(remark(line.remark(), messages));
             if (withGrounds) {
                 line.grounds()
