@@ -81,7 +81,7 @@ class LeftStoppedIT {
         show(LeftStopped.TIMEOUT, List.of(WEB_1));
         await().until(() -> !notices().isEmpty());
         assertThat(text(notices().getFirst()))
-                .isEqualTo("Stopped for an evacuation and not started again: web-1.");
+                .isEqualTo("Not started again after an evacuation or an import: web-1.");
     }
 
     @Test
