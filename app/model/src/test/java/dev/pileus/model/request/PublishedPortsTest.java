@@ -278,33 +278,43 @@ class PublishedPortsTest {
                 .doesNotContain("belongs to");
     }
 
-    /// The forward's port 8080 leads to port 80 of `web`, and the load balancer has a second
-    /// backend.
-    @ParameterizedTest
-    @CsvSource({"443, true", "80, false"})
-    void anAclEditNamesThePortsThatItBlocks(String allowed, boolean blocks) throws Exception {
+    /// All routes lead to port 80, and the forward's port 8080 to that of `web`. The other targets
+    /// may be leases of `blog`.
+    @Test
+    void anAclEditNamesThePortsThatItBlocks() throws Exception {
+        Consumer<ObjectNode> start = json -> json.put("status", "Running").put("status_code", 103);
+        recorded.instances().replaceAll(one -> changed(one, Instance.class, start));
+        assertThat(blockedIfOnlyAllowing("80")).isEmpty();
+        assertThat(blockedIfOnlyAllowing("443"))
+                .singleElement()
+                .asString()
+                .contains("192.0.2.130:8080", "may stop answering ACL a will block");
+
         changeWeb(web -> {
             web.withObject("/expanded_devices/eth0").put("ipv4.address", "198.51.100.2");
             web.withObject("devices").set("eth0", web.at("/expanded_devices/eth0"));
         });
-        var rule = AclRule.parse("action=allow protocol=tcp destination_port=" + allowed);
+        assertThat(blockedIfOnlyAllowing("80")).isEmpty();
+        assertThat(blockedIfOnlyAllowing("443"))
+                .satisfiesExactly(
+                        line ->
+                                assertThat(line)
+                                        .startsWith("DOWN 192.0.2.130:8080 stops answering"),
+                        line ->
+                                assertThat(line)
+                                        .contains(
+                                                "192.0.2.130:8081", "192.0.2.131:80", "may stop"));
+    }
+
+    private List<String> blockedIfOnlyAllowing(String port) throws Exception {
+        var rule = AclRule.parse("action=allow protocol=tcp destination_port=" + port);
         var update = new NetworkAcl.Update("", List.of(rule), List.of(), Map.of());
         var edit = new ResourceRequest.Edit(new NetworkAcl.Id("default", "a"), update, "");
         try (var script = script();
                 var client = script.client()) {
-            var ports =
-                    Briefings.effects(plan(edit), image(client)).stream()
-                            .filter(line -> line.contains("answering"));
-
-            var why = " ACL a will block connections to the instance.";
-            assertThat(ports)
-                    .isEqualTo(
-                            blocks
-                                    ? List.of(
-                                            "DOWN 192.0.2.130:8080 stops answering" + why,
-                                            "DOWN 192.0.2.131:80, 192.0.2.131:8080 may stop answering"
-                                                    + why)
-                                    : List.of());
+            return Briefings.effects(plan(edit), image(client)).stream()
+                    .filter(line -> line.contains("answering"))
+                    .toList();
         }
     }
 

@@ -10,6 +10,7 @@ import dev.pileus.model.internal.effect.Effect.Kind;
 import dev.pileus.model.internal.join.check.ClusterChecks;
 import dev.pileus.model.internal.members.RemovalPlan;
 import dev.pileus.model.internal.microcloud.MicroCloud;
+import dev.pileus.model.internal.network.BlockedPorts;
 import dev.pileus.model.internal.network.ListenerKind;
 import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.internal.state.OwnWork;
@@ -92,12 +93,17 @@ final class ClusterEffects {
     }
 
     static List<Effect> of(SharedEdit plan, ClusterImage image) {
-        return plan.write().kind() instanceof ListenerKind<?, ?> kind
-                ? kind.closedPorts(
-                        plan.subject(),
-                        kind.routesAfter(plan.subject(), plan.write().changes(), image),
-                        image)
-                : plan.disruptions(image);
+        var changes = plan.write().changes();
+        if (plan.write().kind() instanceof ListenerKind<?, ?> kind) {
+            return kind.closedPorts(
+                    plan.subject(), kind.routesAfter(plan.subject(), changes, image), image);
+        }
+        var effects = new ArrayList<>(BlockedPorts.by(plan, image));
+        effects.addAll(plan.disruptions(image));
+        if (plan.subject() instanceof Entity.Network network) {
+            effects.addAll(BridgeOverlaps.ofEdit(network, changes, image));
+        }
+        return effects;
     }
 
     /// A client that trusts the issuer of the new certificate keeps its access.

@@ -23,7 +23,6 @@ import dev.pileus.model.internal.effect.PlanWrapper;
 import dev.pileus.model.internal.members.MemberMaintenance;
 import dev.pileus.model.internal.members.RemovalPlan;
 import dev.pileus.model.internal.members.RemovalTasks;
-import dev.pileus.model.internal.resource.BridgeSubnets;
 import dev.pileus.model.internal.snapshots.RollbackPlan;
 import dev.pileus.model.members.GroupEdit;
 import dev.pileus.model.members.MaintenancePlan;
@@ -84,7 +83,7 @@ public final class PlanEffects {
             case CertificateChange plan -> ClusterEffects.of(plan, image);
             case ClientRevocation plan -> ClusterEffects.of(plan);
             case DefinitionPlan plan when plan.wanted().kind() == DefinitionRequest.Kind.NETWORK ->
-                    BridgeSubnets.overlapsOfNew(plan.wanted(), image);
+                    BridgeOverlaps.ofNew(plan.wanted(), image);
             case DefinitionPlan plan ->
                     plan.wanted().wiped().stream()
                             .map(Affected.Type.DISK::named)

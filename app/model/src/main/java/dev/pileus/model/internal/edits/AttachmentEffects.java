@@ -1,49 +1,22 @@
 package dev.pileus.model.internal.edits;
 
 import dev.pileus.api.Instance;
-import dev.pileus.model.internal.effect.Effect;
-import dev.pileus.model.internal.network.BlockedPorts;
 import dev.pileus.model.internal.resource.Attachable;
-import dev.pileus.model.internal.resource.Editable;
 import dev.pileus.model.internal.resource.FieldChange;
 import dev.pileus.model.internal.resource.ResourceKinds;
-import dev.pileus.model.internal.resource.SharedConfig;
 import dev.pileus.model.internal.resource.SharedKind.Impact;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Asks the [Attachable] kinds of a server about an edit.
 record AttachmentEffects(List<FieldChange> changes, ClusterImage image) {
     /// Returns what the edit does to each instance through attached resources.
-    Function<Instance, List<Impact>> forecast(Editable<?, ?, ?> kind, Subject subject) {
-        var before = before(kind, subject);
-        var after = with(changes, kind, subject);
+    Function<Instance, List<Impact>> forecast(Subject subject, Record before, Record after) {
         var forecasts = kinds().map(one -> one.forecast(subject, before, after, image)).toList();
         return instance -> forecasts.stream().flatMap(one -> one.apply(instance).stream()).toList();
-    }
-
-    /// Returns the outages of the published ports that lead to the given instances.
-    List<Effect> blockedPorts(Editable<?, ?, ?> kind, Subject subject, List<Instance> targets) {
-        return new BlockedPorts(
-                        image.withInstances(targets),
-                        subject,
-                        before(kind, subject),
-                        with(changes, kind, subject))
-                .effects();
-    }
-
-    /// Reverts the changes, since the image may not yet show the edit that an undo reverts.
-    private Record before(Editable<?, ?, ?> kind, Subject subject) {
-        return with(changes.stream().map(FieldChange::reversed).toList(), kind, subject);
-    }
-
-    private <T> Record with(List<FieldChange> applied, Editable<?, T, ?> kind, Subject subject) {
-        var listed = kind.find(subject, image).map(kind::fields).orElse(new SharedConfig(Map.of()));
-        return kind.fromFields(listed.with(applied));
     }
 
     /// Returns the changes that have effects beyond the [#forecast].

@@ -71,7 +71,7 @@ public record SharedEdit(
                     impacts.stream().filter(one -> one.disrupts() == disrupted).distinct().toList();
         }
 
-        boolean isDisrupted() {
+        public boolean isDisrupted() {
             return impacts.stream().anyMatch(Impact::disrupts);
         }
 
@@ -131,7 +131,7 @@ public record SharedEdit(
         var kind = write.kind();
         var subject = write.subject();
         var attachments = new AttachmentEffects(write.changes(), image);
-        var forecast = attachments.forecast(kind, subject);
+        var forecast = attachments.forecast(subject, write.before(image), write.after(image));
         var others = attachments.unexplained();
         var doubts = new LinkedHashSet<>(kind.doubts(subject, image));
         attachments.concerned().forEach(one -> one.doubt(image).ifPresent(doubts::add));
@@ -300,16 +300,9 @@ public record SharedEdit(
                 .anyMatch(change -> !change.is(SharedConfig.Section.DESCRIPTION));
     }
 
-    /// Returns an effect for each published port that the edit blocks, and for each disrupted
-    /// instance that is not known to be stopped.
+    /// Returns an effect for each disrupted instance that is not known to be stopped.
     public List<Effect> disruptions(ClusterImage image) {
-        var targets =
-                users.stream()
-                        .filter(User::isDisrupted)
-                        .flatMap(user -> image.instance(user.instance()).stream())
-                        .toList();
-        var attachments = new AttachmentEffects(write.changes(), image);
-        var effects = new ArrayList<>(attachments.blockedPorts(write.kind(), subject(), targets));
+        var effects = new ArrayList<Effect>();
         for (var entry : disrupted().entrySet()) {
             var caution = caution(entry.getKey(), entry.getValue());
             entry.getValue().stream()

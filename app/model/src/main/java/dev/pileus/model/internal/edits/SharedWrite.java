@@ -13,9 +13,11 @@ import dev.pileus.model.internal.steps.ContextTask;
 import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.internal.stored.Stored;
 import dev.pileus.model.internal.stored.StoredValues;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -31,6 +33,22 @@ public record SharedWrite<S extends Subject, T, U extends Record>(
         implements ContextTask, Expecting {
     public SharedWrite {
         changes = List.copyOf(changes);
+    }
+
+    /// Returns the writable part without the changes. The image may not yet show the edit that an
+    /// undo reverts.
+    public U before(ClusterImage image) {
+        return listedWith(changes.stream().map(FieldChange::reversed).toList(), image);
+    }
+
+    /// Returns the writable part with the changes.
+    public U after(ClusterImage image) {
+        return listedWith(changes, image);
+    }
+
+    private U listedWith(List<FieldChange> applied, ClusterImage image) {
+        var listed = kind.find(subject, image).map(kind::fields).orElse(new SharedConfig(Map.of()));
+        return kind.fromFields(listed.with(applied));
     }
 
     @Override

@@ -1,25 +1,53 @@
 package dev.pileus.model.internal.network;
 
 import dev.pileus.api.Network;
+import dev.pileus.model.internal.edits.SharedEdit;
 import dev.pileus.model.internal.effect.Effect;
+import dev.pileus.model.internal.network.acl.AttachedNic;
 import dev.pileus.model.internal.network.acl.PortAccess;
 import dev.pileus.model.internal.network.acl.PortAccess.Level;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Finds the published ports that the ACLs will block after an edit. Plans do not know the leases,
-/// so it sees only targets with a static address.
+/// so a target that is no static address may be any NIC without one.
 ///
-/// @param image needs only the instances whose traffic the edit limits
+/// @param disrupted the instances whose traffic the edit limits
 /// @param before the writable part of the edited ACL, network, profile or instance
-public record BlockedPorts(ClusterImage image, Subject edited, Record before, Record after) {
-    public List<Effect> effects() {
-        return image.definitions().networks().stream().flatMap(this::on).toList();
+public record BlockedPorts(
+        ClusterImage image,
+        Set<InstanceKey> disrupted,
+        Subject edited,
+        Record before,
+        Record after) {
+
+    /// What keeps connections from one target.
+    ///
+    /// @param whole whether it is known to block all of the target's ports
+    private record Block(List<String> acls, boolean whole) {}
+
+    public static List<Effect> by(SharedEdit plan, ClusterImage image) {
+        var disrupted =
+                plan.users().stream()
+                        .filter(SharedEdit.User::isDisrupted)
+                        .map(SharedEdit.User::instance)
+                        .collect(Collectors.toSet());
+        if (disrupted.isEmpty()) {
+            return List.of();
+        }
+        var write = plan.write();
+        var ports =
+                new BlockedPorts(
+                        image, disrupted, plan.subject(), write.before(image), write.after(image));
+        return image.definitions().networks().stream().flatMap(ports::on).toList();
     }
 
     private Stream<Effect> on(Network network) {
@@ -31,30 +59,46 @@ public record BlockedPorts(ClusterImage image, Subject edited, Record before, Re
         return routes.stream().flatMap(route -> outage(route, book).stream());
     }
 
-    /// The outage is certain if all ports of all targets are blocked.
     private Optional<Effect> outage(PortRoute route, AddressBook book) {
-        var blocked =
+        var blocks =
                 route.targets().stream()
-                        .flatMap(target -> newBlock(route, target, book).stream())
+                        .flatMap(target -> block(route, target, book).stream())
                         .toList();
-        long whole = blocked.stream().filter(access -> access.level() != Level.PARTLY).count();
-        return blocked.stream()
+        boolean certain = blocks.stream().filter(Block::whole).count() == route.targets().size();
+        return blocks.stream()
                 .findFirst()
-                .map(access -> Phrase.of("networks.plan.blocked", String.join(", ", access.acls())))
-                .map(why -> route.outage().certainIf(whole == route.targets().size()).because(why));
+                .map(block -> Phrase.of("networks.plan.blocked", String.join(", ", block.acls())))
+                .map(why -> route.outage().certainIf(certain).because(why));
     }
 
-    private Optional<PortAccess> newBlock(
-            PortRoute route, PortRoute.Target target, AddressBook book) {
+    private Optional<Block> block(PortRoute route, PortRoute.Target target, AddressBook book) {
         var member = route.owner().member();
-        return book.holder(target.address(), member)
+        var holder = book.holder(target.address(), member);
+        var key = target.address().contains(":") ? "ipv6.address" : "ipv4.address";
+        var candidates =
+                holder.isPresent()
+                        ? holder.stream()
+                        : book.nics().stream().filter(nic -> !nic.keys().containsKey(key));
+        return candidates
                 .filter(nic -> AddressBook.isOn(nic, member) && nic.instance().isUp())
-                .flatMap(nic -> {
-                    var earlier = route.access(target, nic, image, Map.of(edited, before)).level();
-                    return Optional.of(route.access(target, nic, image, Map.of(edited, after)))
-                            .filter(later -> later.level().compareTo(Level.PARTLY) >= 0)
-                            .filter(later -> later.level() != earlier)
-                            .filter(_ -> earlier.compareTo(Level.PARTLY) <= 0);
-                });
+                .filter(nic -> disrupted.contains(InstanceKey.of(nic.instance())))
+                .flatMap(nic -> newDenial(route, target, nic).stream())
+                .findFirst()
+                .map(access ->
+                        new Block(
+                                access.acls(),
+                                holder.isPresent() && access.level() != Level.PARTLY));
+    }
+
+    /// Returns a NIC's access after the edit, if that blocks ports which were open.
+    private Optional<PortAccess> newDenial(
+            PortRoute route, PortRoute.Target target, AttachedNic nic) {
+        var later = route.access(target, nic, image, Map.of(edited, after));
+        if (later.level().compareTo(Level.PARTLY) < 0) {
+            return Optional.empty();
+        }
+        var earlier = route.access(target, nic, image, Map.of(edited, before)).level();
+        return Optional.of(later)
+                .filter(_ -> earlier != later.level() && earlier.compareTo(Level.PARTLY) <= 0);
     }
 }

@@ -2,24 +2,20 @@ package dev.pileus.model.internal.resource;
 
 import dev.pileus.base.internal.Subnet;
 import dev.pileus.client.HostAddress;
-import dev.pileus.model.definitions.DefinitionRequest;
-import dev.pileus.model.internal.effect.Affected;
-import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.Link;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Finds a bridge whose subnet holds the addresses of members, or overlaps that of another bridge.
-/// Servers accept it, and their hosts then route that subnet into the bridge.
+/// Finds a bridge whose subnet holds the addresses of members. Servers accept it, and their hosts
+/// then route that subnet into the bridge.
 public final class BridgeSubnets {
     private static final int NAMED = 4;
 
@@ -37,26 +33,6 @@ public final class BridgeSubnets {
         return image.definitions()
                 .network(subject.project(), subject.name())
                 .flatMap(network -> clash(network.type(), network.config(), after, image));
-    }
-
-    /// Returns a possible outage for each other bridge with which a new network shares addresses.
-    public static List<Effect> overlapsOfNew(DefinitionRequest wanted, ClusterImage image) {
-        if (!wanted.type().equals("bridge")) {
-            return List.of();
-        }
-        var own = subnets(wanted.config());
-        var effects = new ArrayList<Effect>();
-        for (var other : image.definitions().networks()) {
-            if (other.type().equals("bridge") && !other.name().equals(wanted.name())) {
-                var subject = Affected.Type.NETWORK.named(other.name());
-                var outage = Effect.of(Effect.Kind.DOWN, subject, "effect.disrupted");
-                subnets(other.config()).stream()
-                        .filter(taken -> own.stream().anyMatch(taken::overlaps))
-                        .map(taken -> Phrase.of("networks.overlap", taken.network().toString()))
-                        .forEach(why -> effects.add(outage.certainIf(false).because(why)));
-            }
-        }
-        return effects;
     }
 
     private static Optional<Remark> clash(

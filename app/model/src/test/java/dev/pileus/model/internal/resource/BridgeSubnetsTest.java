@@ -7,6 +7,7 @@ import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.internal.briefing.Briefings;
 import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.wiring.Requests;
+import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
 import dev.pileus.model.request.ChangeRequest;
@@ -57,9 +58,22 @@ class BridgeSubnetsTest {
         assertThat(effects(create("bridge", "ipv4.address", "10.0.2.129/25")))
                 .singleElement()
                 .asString()
-                .startsWith("DOWN br0 may be disrupted Its subnet 10.0.2.0/24 overlaps");
+                .startsWith("DOWN br0 may be disrupted Its subnet 10.0.2.0/24 will overlap");
         assertThat(effects(create("bridge", "ipv4.address", "10.0.3.1/24"))).isEmpty();
         assertThat(effects(create("ovn", "ipv4.address", "10.0.2.1/24"))).isEmpty();
+    }
+
+    @Test
+    void warnsOfAnEditThatMovesABridgeIntoAnother() {
+        scene.bridge("br0", Map.of("ipv4.address", "10.0.2.1/24"))
+                .bridge("br1", Map.of("ipv4.address", "10.0.3.1/24"))
+                .add(Guest.stopped("web").on("m1").device("eth0", "type=nic", "network=br0"));
+
+        assertThat(effects(edit("10.0.3.129/25")))
+                .singleElement()
+                .asString()
+                .contains("br1 may be disrupted", "will overlap that of br0");
+        assertThat(effects(edit("10.0.2.1/25"))).isEmpty();
     }
 
     @Test
