@@ -42,6 +42,11 @@ public final class ForwardedCaller {
         return name.toLowerCase(Locale.ROOT).startsWith(PREFIX.toLowerCase(Locale.ROOT));
     }
 
+    /// Returns whether a request says that another member has forwarded it.
+    static boolean isIn(HttpFields headers) {
+        return headers.contains(TRUST);
+    }
+
     /// Returns the original caller from the forwarding headers if a cluster member sent them,
     /// otherwise the direct caller.
     static Caller of(Caller caller, HttpFields headers) {

@@ -31,8 +31,14 @@ import org.slf4j.LoggerFactory;
 public final class JettySocket implements Session.Listener, Socket {
     private static final Logger LOG = LoggerFactory.getLogger(JettySocket.class);
 
+    /// The payload of the ping that follows the last message.
+    private static final String LAST = "last";
+
+    private static final Duration GLANCE = Duration.ofMillis(50);
+
     private final SocketHandler handler;
     private final Executor threads;
+    private final boolean relayed;
     private final BlockingQueue<SocketMessage> received = new LinkedBlockingQueue<>();
     private final Completion ending = new Completion();
     private final ReentrantLock sending = new ReentrantLock();
@@ -40,10 +46,15 @@ public final class JettySocket implements Session.Listener, Socket {
     private final AtomicBoolean demandDue = new AtomicBoolean();
     private volatile boolean withinMessage;
     private volatile boolean failed;
+    private volatile boolean allRead;
 
-    JettySocket(SocketHandler handler, Executor threads) {
+    /// Creates the listener of one websocket.
+    ///
+    /// @param relayed whether the other side is a member that passes the messages on to a client
+    JettySocket(SocketHandler handler, Executor threads, boolean relayed) {
         this.handler = handler;
         this.threads = threads;
+        this.relayed = relayed;
     }
 
     @Override
@@ -58,9 +69,23 @@ public final class JettySocket implements Session.Listener, Socket {
         onClose(thread::interrupt);
         try {
             handler.talk(this);
+            if (relayed) {
+                awaitAllRead();
+            }
             opened.close(StatusCode.NORMAL, "", Callback.NOOP);
         } catch (InterruptedException gone) {
             opened.disconnect();
+        }
+    }
+
+    /// Waits until the relaying member has read every message, and discards what it still sends.
+    /// Closing ends TLS, after which that member's client, the JDK's, fails to answer an earlier
+    /// ping and drops the messages behind it. There is no time limit, since the member reads only
+    /// as fast as its own client.
+    private void awaitAllRead() throws InterruptedException {
+        ping(LAST);
+        while (isOpen() && !allRead) {
+            receive(GLANCE);
         }
     }
 
@@ -85,6 +110,9 @@ public final class JettySocket implements Session.Listener, Socket {
 
     @Override
     public void onWebSocketPong(ByteBuffer payload) {
+        if (payload.equals(StandardCharsets.US_ASCII.encode(LAST))) {
+            allRead = true;
+        }
         session().demand();
     }
 
@@ -118,7 +146,11 @@ public final class JettySocket implements Session.Listener, Socket {
 
     @Override
     public void ping() throws InterruptedException {
-        var payload = ByteBuffer.wrap("keepalive".getBytes(StandardCharsets.US_ASCII));
+        ping("keepalive");
+    }
+
+    private void ping(String text) throws InterruptedException {
+        var payload = StandardCharsets.US_ASCII.encode(text);
         send(callback -> session().sendPing(payload, callback));
     }
 

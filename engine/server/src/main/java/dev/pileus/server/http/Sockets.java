@@ -33,6 +33,7 @@ final class Sockets {
     }
 
     void upgrade(SocketHandler handler, Request request, Response response, Callback callback) {
+        var relayed = ForwardedCaller.isIn(request.getHeaders());
         var upgraded = false;
         try {
             upgraded =
@@ -40,7 +41,7 @@ final class Sockets {
                             (asked, answered, done) -> {
                                 // no compression, as on the stock servers: messages are small
                                 answered.setExtensions(List.of());
-                                return new JettySocket(handler, threads);
+                                return new JettySocket(handler, threads, relayed);
                             },
                             request,
                             response,
