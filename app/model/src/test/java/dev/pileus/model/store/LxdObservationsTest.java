@@ -146,6 +146,24 @@ class LxdObservationsTest {
         assertThat(states.ofNetwork("n19", "default", "n0")).isEqualTo(Availability.State.UNKNOWN);
     }
 
+    @ParameterizedTest
+    @CsvSource({"3, 3", "120, 120", "121, 0"})
+    void asksForABridgeWhereRunningInstancesUseItUnlessTheyAreTooMany(int busy, int requests)
+            throws InterruptedException {
+        var names = IntStream.rangeClosed(0, busy).mapToObj(i -> "m" + i).toArray(String[]::new);
+        var scene = Scene.of(Software.LXD_6_9, names).network("lan", "bridge");
+        scene.add(Guest.stopped("idle").on("m0").device("eth0", "type=nic", "network=lan"));
+        for (var i = 1; i <= busy; i++) {
+            scene.add(Guest.running("a" + i).on("m" + i).device("eth0", "type=nic", "network=lan"));
+            scene.add(Guest.running("b" + i).on("m" + i).device("eth0", "type=nic", "parent=lan"));
+        }
+        lxd.answer("/1.0/networks/lan/state", Map.of("state", "up"));
+
+        observe(scene.image(), Instant.EPOCH);
+
+        assertThat(lxd.requestsTo("/1.0/networks/lan/state")).isEqualTo(requests);
+    }
+
     @Test
     void namesTheUnavailableNetworkOfAStandaloneServer() throws InterruptedException {
         var scene =

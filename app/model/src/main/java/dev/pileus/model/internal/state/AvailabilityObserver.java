@@ -14,6 +14,7 @@ import dev.pileus.model.store.ParallelReads;
 import dev.pileus.model.store.UnreadPart.Part;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -24,7 +25,8 @@ import org.slf4j.LoggerFactory;
 
 /// Reads the [Availability]. A member is asked about its pools or networks if it has a warning
 /// about one. A missing host interface raises no warning, so all members are asked about those in
-/// use, and about QEMU, unless the cluster is too large.
+/// use, and about QEMU, unless the cluster is too large. Neither does a deleted bridge, about which
+/// the members are asked whose running instances use it.
 final class AvailabilityObserver implements ApiObserver {
     private static final Logger LOG = LoggerFactory.getLogger(AvailabilityObserver.class);
     private static final int AT_ONCE = 4;
@@ -46,9 +48,11 @@ final class AvailabilityObserver implements ApiObserver {
     public Availability observe(ServerApi api, ClusterImage image, InstantSource time)
             throws InterruptedException {
         var byMember =
-                Stream.concat(
+                Stream.of(
                                 answering(image, warned(image)).limit(MOST_WARNED),
-                                answering(image, unwarned(image)))
+                                answering(image, unwarned(image)),
+                                answering(image, bridgesInUse(image)))
+                        .flatMap(Function.identity())
                         .distinct()
                         .collect(Collectors.groupingBy(Item::member));
         var states = new ConcurrentHashMap<Item, State>();
@@ -118,6 +122,35 @@ final class AvailabilityObserver implements ApiObserver {
                                 ? 0
                                 : MOST_UNWARNED / Math.max(1, image.members().size()))
                 .flatMap(need -> image.memberNames().stream().map(need));
+    }
+
+    private static Stream<Item> bridgesInUse(ClusterImage image) {
+        if (image.isRestricted() || image.capabilities().createsBridgesOnStart()) {
+            return Stream.empty();
+        }
+        var bridges =
+                image.instances().stream()
+                        .filter(Instance::isUp)
+                        .flatMap(instance -> bridgesOf(image, instance))
+                        .distinct()
+                        .limit(MOST_UNWARNED + 1)
+                        .toList();
+        return bridges.size() > MOST_UNWARNED ? Stream.empty() : bridges.stream();
+    }
+
+    private static Stream<Item> bridgesOf(ClusterImage image, Instance instance) {
+        var definitions = image.definitions();
+        var project = definitions.home(instance.project(), "features.networks");
+        return instance.expandedDevices().values().stream()
+                .filter(device -> "nic".equals(device.get("type")))
+                .map(nic ->
+                        nic.containsKey("network")
+                                ? definitions.network(project, nic.get("network"))
+                                : definitions.network(
+                                        Project.DEFAULT, nic.getOrDefault("parent", "")))
+                .flatMap(Optional::stream)
+                .filter(network -> network.type().equals("bridge"))
+                .map(bridge -> new Item(instance.location(), Kind.INTERFACE, "", bridge.name()));
     }
 
     private static State read(ServerApi api, ClusterImage image, Item item) {

@@ -22,7 +22,7 @@ record NetworkStatusCheck(ClusterImage image, Availability.Lookup availability, 
 
     private Stream<Cause> network(String target, String project, String name) {
         return switch (availability.ofNetwork(target, project, name)) {
-            case AVAILABLE -> Stream.empty();
+            case AVAILABLE -> bridge(target, project, name);
             case MISSING -> Stream.of(Cause.certain(Hazard.NETWORK_PARENT, name));
             case UNKNOWN -> Stream.of(Cause.unread(Hazard.STATUS_UNREAD, name));
             case UNAVAILABLE -> {
@@ -32,6 +32,15 @@ record NetworkStatusCheck(ClusterImage image, Availability.Lookup availability, 
                 yield Stream.of(retried ? cause.doubted() : cause);
             }
         };
+    }
+
+    /// Finds a bridge that the server still calls available, although it is gone from the host.
+    private Stream<Cause> bridge(String target, String project, String name) {
+        boolean gone =
+                project.equals(Project.DEFAULT)
+                        && Availability.ofInterface(image, target, name)
+                                == Availability.State.MISSING;
+        return gone ? Stream.of(Cause.certain(Hazard.INTERFACE, name)) : Stream.empty();
     }
 
     private Stream<Cause> parent(Arrival arrival, String name) {
