@@ -1,5 +1,6 @@
 package dev.pileus.server.http;
 
+import dev.pileus.base.internal.Deadline;
 import dev.pileus.server.http.Socket.SocketHandler;
 import dev.pileus.server.http.Socket.SocketMessage;
 import java.nio.ByteBuffer;
@@ -35,6 +36,7 @@ public final class JettySocket implements Session.Listener, Socket {
     private static final String LAST = "last";
 
     private static final Duration GLANCE = Duration.ofMillis(50);
+    private static final Duration PING_INTERVAL = Duration.ofSeconds(10);
 
     private final SocketHandler handler;
     private final Executor threads;
@@ -81,10 +83,14 @@ public final class JettySocket implements Session.Listener, Socket {
     /// Waits until the relaying member has read every message, and discards what it still sends.
     /// Closing ends TLS, after which that member's client, the JDK's, fails to answer an earlier
     /// ping and drops the messages behind it. There is no time limit, since the member reads only
-    /// as fast as its own client.
+    /// as fast as its own client; repeating the ping detects a member that has vanished.
     private void awaitAllRead() throws InterruptedException {
-        ping(LAST);
+        var nextPing = Deadline.in(Duration.ZERO);
         while (isOpen() && !allRead) {
+            if (nextPing.passed()) {
+                ping(LAST);
+                nextPing = Deadline.in(PING_INTERVAL);
+            }
             receive(GLANCE);
         }
     }

@@ -48,7 +48,11 @@ class SocketRelayTest {
     private final HttpServer server = new HttpServer();
     private final SlowClient client = new SlowClient();
     private final AtomicBoolean written = new AtomicBoolean();
-    private HttpClient http;
+    private final HttpClient http;
+
+    SocketRelayTest() throws GeneralSecurityException {
+        http = HttpClient.newBuilder().sslContext(pinned()).build();
+    }
 
     @AfterEach
     void close() {
@@ -94,7 +98,6 @@ class SocketRelayTest {
                 () -> true);
         var address = "127.0.0.1:" + FreePorts.free();
         new TlsListener(server, new TlsContext(identity)).moveTo(address);
-        http = HttpClient.newBuilder().sslContext(pinned()).build();
         var uri = URI.create("wss://" + address + "/output");
         var relay = SocketRelay.to(http, "m2", uri, ForwardedCaller.headers(admin));
         await().untilTrue(written);
