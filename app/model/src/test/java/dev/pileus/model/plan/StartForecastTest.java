@@ -3,6 +3,8 @@ package dev.pileus.model.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Instance;
+import dev.pileus.model.internal.forecast.start.ArrivalMode;
+import dev.pileus.model.internal.forecast.start.StartForecast;
 import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.internal.state.Availability;
 import dev.pileus.model.internal.state.Availability.Kind;
@@ -209,6 +211,21 @@ class StartForecastTest {
         assertThat(risks(observed(image, item, State.AVAILABLE))).isEmpty();
         assertThat(risks(observed(image, item, State.MISSING)))
                 .containsExactly("CERTAIN interface [m2]");
+    }
+
+    @Test
+    void aMissingBridgeCountsUnlessARestoreBringsItUp() {
+        var db = guest("db").device("eth0", "type=nic", "network=lan");
+        scene.network("lan", "bridge").add(db);
+        var item = new Availability.Item("m2", Kind.INTERFACE, "", "lan");
+        assertThat(risks(observed(scene.image(), item, State.MISSING)))
+                .containsExactly("CERTAIN interface [m2]");
+
+        var evacuated = observed(scene.status("Evacuated", "m2").image(), item, State.MISSING);
+        var restore = new StartForecast(evacuated);
+        restore.add(evacuated.instances().getFirst(), List.of("m2"), ArrivalMode.STARTED);
+
+        assertThat(restore.risks()).isEmpty();
     }
 
     @Test

@@ -34,10 +34,12 @@ record NetworkStatusCheck(ClusterImage image, Availability.Lookup availability, 
         };
     }
 
-    /// Finds a bridge that the server still calls available, although it is gone from the host.
+    /// Finds a bridge that the server still calls available, although it is gone from the host. An
+    /// evacuation takes the bridges down, and a restore brings them up again.
     private Stream<Cause> bridge(String target, String project, String name) {
         boolean gone =
                 project.equals(Project.DEFAULT)
+                        && !image.isInMaintenance(target)
                         && Availability.ofInterface(image, target, name)
                                 == Availability.State.MISSING;
         return gone ? Stream.of(Cause.certain(Hazard.INTERFACE, name)) : Stream.empty();
