@@ -162,11 +162,6 @@ public final class Capabilities {
         return isOurEngine() && !server.has("network_type_macvlan");
     }
 
-    /// Returns whether starting an instance creates its managed bridge if the host lacks it.
-    public boolean createsBridgesOnStart() {
-        return isOurEngine();
-    }
-
     public boolean runsVirtualMachines() {
         return !isOurEngine();
     }

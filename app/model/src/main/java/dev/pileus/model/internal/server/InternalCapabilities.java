@@ -16,6 +16,11 @@ public record InternalCapabilities(Server server) {
         return server.product() == Product.INCUS;
     }
 
+    /// Returns whether starting an instance creates its managed bridge if the host lacks it.
+    public boolean createsBridgesOnStart() {
+        return server.product() == Product.PILEUS;
+    }
+
     /// Returns whether a folder of a pool's name in the state directory prevents its creation. A
     /// scan for unknown volumes leaves such a folder.
     public boolean refusesLeftoverPoolFolders() {

@@ -5,6 +5,7 @@ import dev.pileus.api.Project;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.internal.calls.Reads;
+import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.internal.state.Availability.Item;
 import dev.pileus.model.internal.state.Availability.Kind;
 import dev.pileus.model.internal.state.Availability.State;
@@ -125,7 +126,8 @@ final class AvailabilityObserver implements ApiObserver {
     }
 
     private static Stream<Item> bridgesInUse(ClusterImage image) {
-        if (image.isRestricted() || image.capabilities().createsBridgesOnStart()) {
+        if (image.isRestricted()
+                || new InternalCapabilities(image.server()).createsBridgesOnStart()) {
             return Stream.empty();
         }
         var bridges =
