@@ -1,6 +1,7 @@
 package dev.pileus.server.instances;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.Json;
 import dev.pileus.server.HttpsPeer;
@@ -11,6 +12,7 @@ import dev.pileus.trust.ClientCertificates;
 import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.PemCertificates;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,8 @@ import org.junit.jupiter.api.Test;
 class MetricsIT {
     private static final String OF_M2 = "/1.0/metrics?target=m2";
     private static final String LABELS = "{name=\"c1\",project=\"default\",type=\"container\"} ";
+    private static final String RSS = "\nincus_memory_RSS_bytes\\S+ [1-9]";
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     @Test
     void eachCallerReadsWhatItMay(PileusCluster cluster) {
@@ -36,8 +40,10 @@ class MetricsIT {
                         "\nincus_network_receive_bytes_total{device=\"lo\",",
                         "\nincus_filesystem_size_bytes{",
                         "\nincus_uptime_seconds ")
-                .containsPattern("\nincus_memory_RSS_bytes\\S+ [1-9]")
                 .endsWith("# EOF\n");
+        // The kernel's memory.stat lags by up to two seconds, and reads as zeros until then.
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(scraper.get(OF_M2).body()).containsPattern(RSS));
         assertThat(scraper.ask("GET", OF_M2, "", "User-Agent", "LXD 5.0.2").body())
                 .contains("\nlxd_procs_total{")
                 .doesNotContain("incus_");
