@@ -2,6 +2,7 @@ package dev.pileus.api;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
@@ -34,6 +35,21 @@ public record Operation(
     public static final String CLASS_TOKEN = "token";
 
     private static final Pattern PERCENT = Pattern.compile("(\\d{1,3})%");
+
+    private static final String PROGRESS = "_progress";
+
+    /// The stages that can share one operation, in the order in which servers run them.
+    private static final List<String> STAGES =
+            List.of(
+                    "download",
+                    "create_image_from_file",
+                    "create_image_from_container_pack",
+                    "copy_image",
+                    "create_instance_from_image_unpack",
+                    "fs",
+                    "block",
+                    "container",
+                    "live_migrate_instance");
 
     public Operation {
         id = Absent.text(id);
@@ -75,14 +91,19 @@ public record Operation(
                 .toList();
     }
 
-    /// Returns the human-readable progress: the first string whose metadata key ends in `_progress`
-    /// (`evacuation_progress`, `create_instance_progress`, …); empty if there is none.
+    /// Returns the human-readable progress of the latest stage, from a metadata key that ends in
+    /// `_progress` (`evacuation_progress`, `fs_progress`, …); empty if there is none.
     public String progress() {
-        return metadata.entrySet().stream()
-                .filter(entry -> entry.getKey().endsWith("_progress"))
-                .filter(entry -> entry.getValue().isString())
-                .map(entry -> entry.getValue().stringValue())
-                .findFirst()
+        return text(stage() + PROGRESS);
+    }
+
+    /// Returns the latest stage that has a text. Incus 7 and our engine keep the texts of finished
+    /// stages. Keys are sorted by name, so their order does not tell which is current.
+    private String stage() {
+        return metadata.keySet().stream()
+                .filter(key -> key.endsWith(PROGRESS) && !text(key).isEmpty())
+                .map(key -> key.substring(0, key.length() - PROGRESS.length()))
+                .max(Comparator.comparingInt(STAGES::indexOf))
                 .orElse("");
     }
 
@@ -103,9 +124,17 @@ public record Operation(
         return progressNumber("speed");
     }
 
+    /// Returns a number of the key `progress`, unless it describes a stage that has ended.
     private OptionalLong progressNumber(String key) {
         var progress = metadata.get("progress");
-        var text = progress == null ? "" : progress.path(key).asString("");
+        if (progress == null) {
+            return OptionalLong.empty();
+        }
+        var described = progress.path("stage").asString("");
+        if (metadata.containsKey(described + PROGRESS) && !described.equals(stage())) {
+            return OptionalLong.empty();
+        }
+        var text = progress.path(key).asString("");
         return text.matches("\\d{1,18}")
                 ? OptionalLong.of(Long.parseLong(text))
                 : OptionalLong.empty();
