@@ -216,7 +216,7 @@ final class MemberController {
     }
 
     private String remark(MemberImage member) {
-        return messages.text(States.remark(member.member().message()));
+        return messages.text(States.remark(OwnWork.statusMessage(member)));
     }
 
     private static List<Fact> facts(MemberImage image, ClusterImage cluster) {

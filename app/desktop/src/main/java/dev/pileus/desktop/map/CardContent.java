@@ -158,7 +158,7 @@ record CardContent(
                 address(member.url()),
                 image.condition(),
                 member.status(),
-                member.message(),
+                OwnWork.statusMessage(image),
                 presence,
                 RoleBadge.of(member),
                 member.failureDomain(),

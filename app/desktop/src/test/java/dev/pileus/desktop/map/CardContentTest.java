@@ -61,6 +61,14 @@ class CardContentTest {
     }
 
     @Test
+    void dropsTheServersMessageOfAMemberThatARepairLeftOut() {
+        var member = "{\"status\":\"Online\",\"message\":\"Fully operational\",\"config\":{%s}}";
+
+        assertThat(card(member.formatted("")).message()).isEqualTo("Fully operational");
+        assertThat(card(member.formatted("\"user.pileus.left_out\":\"m1\"")).message()).isEmpty();
+    }
+
+    @Test
     void tellsAnInstanceThatTheServerHasNotReachedFromAFaultyOne() {
         var bare = Guest.running("web").status(StatusCode.ERROR);
         var configured = bare.with("volatile.uuid", "1");

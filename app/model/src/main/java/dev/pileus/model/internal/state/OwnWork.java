@@ -68,6 +68,12 @@ public final class OwnWork {
         return !member.member().config().getOrDefault(LEFT_OUT, "").isEmpty();
     }
 
+    /// Returns the server's status message; empty for a member that was left out, which a repaired
+    /// database calls "Fully operational" until its last heartbeat is old enough.
+    public static String statusMessage(MemberImage member) {
+        return isLeftOut(member) ? "" : member.member().message();
+    }
+
     public boolean isLeftOut(String member) {
         return image.member(member).filter(one -> isLeftOut(one)).isPresent();
     }
