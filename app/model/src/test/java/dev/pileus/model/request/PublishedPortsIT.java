@@ -191,6 +191,20 @@ class PublishedPortsIT {
         publish(BRIDGED, 8081, "10.99.0.3");
         expect(BRIDGED, 8081, "far is on m2, but the forward is on m1", "");
         checkAcls(BRIDGED, "near");
+        checkBrokenBridge();
+    }
+
+    private void checkBrokenBridge() {
+        hosts.run("m1", "ip link set br0 down");
+        expect(BRIDGED, 8080, "The bridge is down on the host of near", "");
+        hosts.run("m1", "ip link delete br0");
+        expect(BRIDGED, 8080, "The bridge is missing on the host of near", "");
+        // An edit makes the server create the bridge again.
+        client("network set br0 ipv4.nat=true");
+        expect(BRIDGED, 8080, "near is not attached to the bridge", "");
+        client("restart --force near");
+        guests.serve("near", "10.99.0.2");
+        expect(BRIDGED, 8080, "Leads to a running instance", "near");
     }
 
     private void checkMemberDown() {

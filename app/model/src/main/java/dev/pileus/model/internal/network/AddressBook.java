@@ -158,9 +158,23 @@ public final class AddressBook {
         return addresses(nic, _ -> true).anyMatch(address::equals);
     }
 
-    private Stream<String> addresses(AttachedNic nic, Predicate<InstanceState.Interface> chosen) {
+    /// Returns the name that a running NIC has on the host; empty if it was not reported.
+    String hostName(AttachedNic nic) {
+        return interfaces(nic)
+                .filter(link -> link.hwaddr().equalsIgnoreCase(nic.hwaddr()))
+                .map(InstanceState.Interface::hostName)
+                .filter(name -> !name.isEmpty())
+                .findFirst()
+                .orElse("");
+    }
+
+    private Stream<InstanceState.Interface> interfaces(AttachedNic nic) {
         return Stream.ofNullable(guests.get(InstanceKey.of(nic.instance())))
-                .flatMap(state -> state.network().values().stream())
+                .flatMap(state -> state.network().values().stream());
+    }
+
+    private Stream<String> addresses(AttachedNic nic, Predicate<InstanceState.Interface> chosen) {
+        return interfaces(nic)
                 .filter(chosen)
                 .filter(one -> !one.state().equals("down"))
                 .flatMap(one -> one.addresses().stream())

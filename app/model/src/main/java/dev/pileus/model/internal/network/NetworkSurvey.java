@@ -26,10 +26,11 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /// What servers tell about a network only when asked: leases, the guests' addresses, the active
-/// gateway and the health of backends.
+/// gateway, the members' bridges and the health of backends.
 ///
 /// @param leasesUnread why leases are missing from the book
 /// @param chassis the host name of the active OVN gateway; empty if none was reported
+/// @param bridges by member, those with a forward to a running instance, as far as read
 /// @param health the states of the load balancers that check their backends, as far as read
 public record NetworkSurvey(
         Network network,
@@ -37,6 +38,7 @@ public record NetworkSurvey(
         AddressBook book,
         Optional<Phrase> leasesUnread,
         String chassis,
+        Map<String, HostBridge> bridges,
         Map<NetworkItem.Id, JsonNode> health) {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -44,6 +46,7 @@ public record NetworkSurvey(
     private static final int MOST_GUESTS = 128;
 
     public NetworkSurvey {
+        bridges = Map.copyOf(bridges);
         health = Map.copyOf(health);
     }
 
@@ -55,6 +58,7 @@ public record NetworkSurvey(
                 AddressBook.configured(network, image),
                 Optional.of(Phrase.of("networks.unasked")),
                 "",
+                Map.of(),
                 Map.of());
     }
 
@@ -92,6 +96,11 @@ public record NetworkSurvey(
                                                 project)))
                         .map(state -> state.path("ovn").path("chassis").asString(""))
                         .orElse("");
+        var book = new AddressBook(nics, leases, guests);
+        var bridges =
+                readEach(
+                        bridgeMembers(book, network, image),
+                        member -> HostBridge.read(server, project, network.name(), member));
         var balancers = LoadBalancerKind.INSTANCE;
         var checking =
                 balancers.on(network, image).stream()
@@ -102,9 +111,10 @@ public record NetworkSurvey(
         return new NetworkSurvey(
                 network,
                 image,
-                new AddressBook(nics, leases, guests),
+                book,
                 unread,
                 chassis,
+                bridges,
                 Map.copyOf(readEach(checking, id -> state(server, balancers.path(id), project))));
     }
 
@@ -123,6 +133,14 @@ public record NetworkSurvey(
                 .map(InstanceKey::of)
                 .distinct()
                 .limit(MOST_GUESTS);
+    }
+
+    private static Stream<String> bridgeMembers(
+            AddressBook book, Network network, ClusterImage image) {
+        return targets(book, network, image)
+                .filter(nic -> network.type().equals("bridge") && book.hasReport(nic))
+                .map(nic -> HostBridge.memberOf(nic, image))
+                .distinct();
     }
 
     private static Stream<AttachedNic> targets(

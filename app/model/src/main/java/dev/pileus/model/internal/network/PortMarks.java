@@ -191,7 +191,18 @@ public final class PortMarks {
             return Optional.of(unknown(Phrase.of("networks.doubt.guest", nic.title())));
         }
         return (checksHealth(route) ? health(route, target, nic) : Optional.<Remark>empty())
-                .or(() -> ovnDoubt(nic).map(PortMarks::unknown));
+                .or(() -> ovnDoubt(nic).map(PortMarks::unknown))
+                .or(() -> bridgeFault(nic));
+    }
+
+    private Optional<Remark> bridgeFault(AttachedNic nic) {
+        if (!survey.network().type().equals("bridge")) {
+            return Optional.empty();
+        }
+        var bridge = survey.bridges().get(HostBridge.memberOf(nic, image));
+        return bridge == null
+                ? Optional.of(unknown(Phrase.of("networks.doubt.bridge", nic.title())))
+                : bridge.fault(nic, book.hostName(nic));
     }
 
     private Optional<Phrase> ovnDoubt(AttachedNic nic) {

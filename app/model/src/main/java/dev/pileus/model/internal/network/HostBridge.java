@@ -1,0 +1,55 @@
+package dev.pileus.model.internal.network;
+
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.internal.calls.Reads;
+import dev.pileus.model.internal.network.acl.AttachedNic;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.text.Remark;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+
+/// The interface of a managed bridge on one member. Servers list the network as `Created`, and
+/// guests keep their addresses, even if that interface has been deleted.
+///
+/// @param state the server's answer; empty if the member has no such interface
+record HostBridge(Optional<JsonNode> state) {
+
+    /// Asks one member; blocks.
+    static HostBridge read(ServerApi server, String project, String name, String member) {
+        var path = List.of("networks", name, "state");
+        return new HostBridge(
+                Reads.ifFound(() ->
+                        server.collections()
+                                .at(member)
+                                .get(path, project, JsonNode.class)
+                                .value()));
+    }
+
+    /// Returns the member to ask about a NIC's bridge; empty on a standalone server.
+    static String memberOf(AttachedNic nic, ClusterImage image) {
+        return image.member(nic.instance().location()).isPresent() ? nic.instance().location() : "";
+    }
+
+    /// Returns why no traffic passes between the bridge and a NIC. A bridge that was created again
+    /// lacks the NICs of the instances that were already running.
+    ///
+    /// @param port the name of the NIC on the host; empty if unknown
+    Optional<Remark> fault(AttachedNic nic, String port) {
+        if (state.isEmpty()) {
+            return Optional.of(Remark.caution("networks.mark.noBridge", nic.title()));
+        }
+        if (state.get().path("state").asString("").equals("down")) {
+            return Optional.of(Remark.caution("networks.mark.bridgeDown", nic.title()));
+        }
+        // Our engine and Open vSwitch do not list the ports of a bridge.
+        var ports = state.get().at("/bridge/upper_devices");
+        boolean detached =
+                ports.isArray()
+                        && !port.isEmpty()
+                        && ports.valueStream().noneMatch(name -> name.asString("").equals(port));
+        return detached
+                ? Optional.of(Remark.caution("networks.mark.detached", nic.title()))
+                : Optional.empty();
+    }
+}
