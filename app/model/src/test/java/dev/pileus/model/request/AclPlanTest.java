@@ -13,6 +13,9 @@ import dev.pileus.api.Project;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.internal.briefing.Briefings;
 import dev.pileus.model.internal.edits.ResourceRequest;
+import dev.pileus.model.internal.network.ForwardKind;
+import dev.pileus.model.internal.network.JsonFields;
+import dev.pileus.model.internal.network.NetworkItem;
 import dev.pileus.model.internal.network.acl.AclRule;
 import dev.pileus.model.internal.network.acl.AclTarget;
 import dev.pileus.model.internal.network.acl.NetworkAcl;
@@ -22,6 +25,7 @@ import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.internal.resource.ResourceLists;
 import dev.pileus.model.internal.state.Observations;
+import dev.pileus.model.internal.ties.BridgeForwards;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.Scene;
@@ -34,6 +38,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -117,7 +122,8 @@ class AclPlanTest {
     void forecastsAnEditOfTheRules(String ingress, String effect) {
         var plan = edit(ingress, "allow");
         assertThat(row(plan, "web")).startsWith(effect).endsWith("incoming connections on eth0");
-        assertThat(plan.cautions()).hasSize(effect.startsWith("will have") ? 0 : 1);
+        // One caution names the running web, and one the stopped blog.
+        assertThat(plan.cautions()).hasSize(effect.startsWith("will have") ? 0 : 2);
     }
 
     @Test
@@ -125,13 +131,47 @@ class AclPlanTest {
         assertThat(Briefings.effects(edit("", ""), image()).getFirst())
                 .matches("DOWN .*web (is|are) disrupted .*cut off from all traffic.*");
         var narrowed = edit("allow protocol=tcp destination_port=80-442", "allow");
-        assertThat(Briefings.effects(narrowed, image()).getFirst()).contains("may be disrupted");
+        assertThat(Briefings.effects(narrowed, image()).getFirst())
+                .startsWith("LESS_TRAFFIC Some connections of web may be blocked");
+        var doubtful = edit("allow destination=198.51.100.7", "allow");
+        assertThat(Briefings.effects(doubtful, image()).getFirst())
+                .startsWith("DOWN web may be disrupted");
+    }
+
+    /// The forward leads to 10.99.0.2, and `db` is the only running instance on its bridge.
+    @ParameterizedTest
+    @CsvSource({"10.99.0.2, true", "10.99.0.3, false", ", true"})
+    void namesAPortUnlessItIsKnownToLeadNowhere(String addressOfDb, boolean named) {
+        configure("br0", "security.acls", "a");
+        var port = JsonFields.parse("protocol=tcp listen_port=80 target_address=10.99.0.2");
+        var id = new ForwardKind.Id("default", "br0", "192.0.2.5", "m1");
+        var forward = new NetworkItem(id, ForwardKind.Update.EMPTY.with(port), "", List.of());
+        var addresses = addressOfDb == null ? Set.<String>of() : Set.of(addressOfDb);
+        var bridge =
+                new BridgeForwards.Bridge(
+                        List.of(
+                                new BridgeForwards.Forward(
+                                        "m1", "192.0.2.5", "80/tcp", "10.99.0.2")),
+                        Map.of(new InstanceKey("default", "db"), addresses),
+                        false);
+        var image =
+                Observations.add(
+                        ResourceLists.add(image(), ForwardKind.INSTANCE, List.of(forward)),
+                        new BridgeForwards(Map.of("br0", bridge)));
+
+        assertThat(Briefings.effects(edit("", ""), image))
+                .filteredOn(line -> line.contains("192.0.2.5:80 may stop answering"))
+                .hasSize(named ? 1 : 0);
     }
 
     @Test
     void namesTheInstancesOfAllProjectsThatShareTheAcl() {
         assertThat(cautions(edit("", "")))
-                .contains("2 instances will be cut off from all traffic on eth0", "web", "blog")
+                .containsSubsequence(
+                        "1 instance will be cut off from all traffic on eth0",
+                        "web",
+                        "Once started, 1 stopped instance will be cut off from all traffic",
+                        "blog")
                 .doesNotContain("till");
     }
 
@@ -180,7 +220,8 @@ class AclPlanTest {
                                         new ProfileUpdate("", Map.of(), Map.of("eth0", CLOSED_NIC)),
                                         "")));
         assertThat(cautions(plan))
-                .isEqualTo("1 instance will be cut off from all traffic on eth0. cache");
+                .isEqualTo(
+                        "Once started, 1 stopped instance will be cut off from all traffic on eth0. cache");
     }
 
     @Test

@@ -38,6 +38,8 @@ public record Effect(
         /// Down until an administrator acts.
         DOWN(Tone.DANGER),
         DOWN_UNTIL_RESTORE(Tone.CAUTION),
+        /// Keeps running, but some of its connections no longer pass.
+        LESS_TRAFFIC(Tone.CAUTION),
         /// Interrupted, and back when the plan ends.
         RESTARTS(Tone.ACCENT),
         LESS_MARGIN(Tone.CAUTION),
@@ -53,7 +55,7 @@ public record Effect(
             return this == DATA_LOST || this == DATA_CHANGED;
         }
 
-        /// Returns whether data is lost or changed, or something stays down.
+        /// Returns whether data is lost or changed, or something stays down or limited.
         public boolean isLasting() {
             return compareTo(RESTARTS) < 0;
         }

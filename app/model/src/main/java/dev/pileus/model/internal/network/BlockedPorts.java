@@ -6,6 +6,7 @@ import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.network.acl.AttachedNic;
 import dev.pileus.model.internal.network.acl.PortAccess;
 import dev.pileus.model.internal.network.acl.PortAccess.Level;
+import dev.pileus.model.internal.ties.BridgeForwards;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Subject;
@@ -17,8 +18,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Finds the published ports that the ACLs will block after an edit. Plans do not know the leases,
-/// so a target that is no static address may be any NIC without one.
+/// Finds the published ports that the ACLs will block after an edit. A target that is no static
+/// address may be any NIC without one, unless that NIC was seen to have other addresses.
 ///
 /// @param disrupted the instances whose traffic the edit limits
 /// @param before the writable part of the edited ACL, network, profile or instance
@@ -78,7 +79,9 @@ public record BlockedPorts(
         var candidates =
                 holder.isPresent()
                         ? holder.stream()
-                        : book.nics().stream().filter(nic -> !nic.keys().containsKey(key));
+                        : book.nics().stream()
+                                .filter(nic -> !nic.keys().containsKey(key))
+                                .filter(nic -> !hasOtherAddresses(nic, route, target));
         return candidates
                 .filter(nic -> AddressBook.isOn(nic, member) && nic.instance().isUp())
                 .filter(nic -> disrupted.contains(InstanceKey.of(nic.instance())))
@@ -88,6 +91,15 @@ public record BlockedPorts(
                         new Block(
                                 access.acls(),
                                 holder.isPresent() && access.level() != Level.PARTLY));
+    }
+
+    /// Returns whether the NIC had addresses, but not the target, when the forward was observed.
+    private boolean hasOtherAddresses(AttachedNic nic, PortRoute route, PortRoute.Target target) {
+        return BridgeForwards.of(image, route.owner().network())
+                .filter(bridge -> bridge.forwardsTo(route.owner().member(), target.address()))
+                .map(bridge -> bridge.addresses().get(InstanceKey.of(nic.instance())))
+                .filter(addresses -> !addresses.isEmpty() && !addresses.contains(target.address()))
+                .isPresent();
     }
 
     /// Returns a NIC's access after the edit, if that blocks ports which were open.

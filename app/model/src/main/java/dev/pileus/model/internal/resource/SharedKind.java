@@ -76,11 +76,24 @@ public interface SharedKind<S extends Subject, T, U extends Record>
     /// One effect of an edit on an instance.
     ///
     /// @param text completes a sentence that begins with the instance, such as "loses disk data"
-    /// @param disrupts whether the instance loses a device, network or disk, or may do so
-    /// @param cutsOff whether the instance is certain to lose all traffic in some direction
-    record Impact(Phrase text, boolean disrupts, boolean cutsOff) {
+    record Impact(Phrase text, Harm harm) {
+        /// How much an instance loses.
+        public enum Harm {
+            NONE,
+            /// It may lose some of its traffic, and keeps the rest.
+            LIMITED,
+            /// It loses a device, network or disk, or may do so.
+            DISRUPTED,
+            /// It is certain to lose all traffic in some direction.
+            CUT_OFF
+        }
+
         public Impact(Phrase text, boolean disrupts) {
-            this(text, disrupts, false);
+            this(text, disrupts ? Harm.DISRUPTED : Harm.NONE);
+        }
+
+        public boolean disrupts() {
+            return harm != Harm.NONE;
         }
 
         static final Impact CHANGED = new Impact(Phrase.of("config.impact.changed"), false);

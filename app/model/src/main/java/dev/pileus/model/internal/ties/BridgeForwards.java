@@ -27,6 +27,13 @@ public record BridgeForwards(Map<String, Bridge> bridges) {
             forwards = List.copyOf(forwards);
             addresses = Map.copyOf(addresses);
         }
+
+        /// Returns whether a member has a forward to the address.
+        public boolean forwardsTo(String member, String address) {
+            return forwards.stream()
+                    .anyMatch(forward ->
+                            forward.member().equals(member) && forward.target().equals(address));
+        }
     }
 
     /// Ports of a member's forward that lead to one address.

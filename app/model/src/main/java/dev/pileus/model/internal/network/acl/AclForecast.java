@@ -5,6 +5,7 @@ import dev.pileus.model.internal.network.acl.NetworkAcl.Direction;
 import dev.pileus.model.internal.network.acl.NicFilters.Reach;
 import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.internal.resource.SharedKind.Impact;
+import dev.pileus.model.internal.resource.SharedKind.Impact.Harm;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import java.util.EnumMap;
@@ -39,21 +40,21 @@ final class AclForecast {
 
     /// What happens to the connections in one direction.
     private enum Effect {
-        CUT("acl.impact.cut", true),
-        CONFINED("acl.impact.confined", true),
-        MAYBE_CUT("acl.impact.maybe", true),
-        NARROWED("acl.impact.narrowed", true),
-        STILL_CUT("acl.impact.still", false),
-        KEPT("acl.impact.kept", false),
-        OPEN("acl.impact.open", false),
-        UNCHANGED("config.impact.none", false);
+        CUT("acl.impact.cut", Harm.CUT_OFF),
+        CONFINED("acl.impact.confined", Harm.DISRUPTED),
+        MAYBE_CUT("acl.impact.maybe", Harm.DISRUPTED),
+        NARROWED("acl.impact.narrowed", Harm.LIMITED),
+        STILL_CUT("acl.impact.still", Harm.NONE),
+        KEPT("acl.impact.kept", Harm.NONE),
+        OPEN("acl.impact.open", Harm.NONE),
+        UNCHANGED("config.impact.none", Harm.NONE);
 
         private final String key;
-        private final boolean disrupts;
+        private final Harm harm;
 
-        Effect(String key, boolean disrupts) {
+        Effect(String key, Harm harm) {
             this.key = key;
-            this.disrupts = disrupts;
+            this.harm = harm;
         }
 
         static Effect of(NicFilters before, NicFilters after) {
@@ -73,11 +74,7 @@ final class AclForecast {
         Stream<Impact> on(String nic, String traffic) {
             return this == UNCHANGED
                     ? Stream.empty()
-                    : Stream.of(
-                            new Impact(
-                                    Phrase.of(key, nic, Phrase.of(traffic)),
-                                    disrupts,
-                                    this == CUT));
+                    : Stream.of(new Impact(Phrase.of(key, nic, Phrase.of(traffic)), harm));
         }
     }
 
@@ -115,7 +112,7 @@ final class AclForecast {
                                             && joined.isEmpty()
                                             && !left.isEmpty()
                                             && earlier.port().fallback().allows());
-                    return !own.disrupts && yields && hasGuardedPeer(project, to, direction)
+                    return own.harm == Harm.NONE && yields && hasGuardedPeer(project, to, direction)
                             ? Effect.NARROWED
                             : own;
                 };
@@ -132,7 +129,7 @@ final class AclForecast {
                                                         ? "acl.impact.leaves"
                                                         : "acl.impact.joins",
                                                 id.name()),
-                                        true));
+                                        Harm.LIMITED));
         return Stream.concat(
                 in == out
                         ? in.on(name, "acl.traffic.all")
