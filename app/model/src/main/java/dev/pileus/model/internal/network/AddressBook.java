@@ -158,7 +158,7 @@ public final class AddressBook {
         return addresses(nic, _ -> true).anyMatch(address::equals);
     }
 
-    /// Returns the name that a running NIC has on the host; empty if it was not reported.
+    /// Returns the NIC's host name according to the instance's state; empty if it has none.
     String hostName(AttachedNic nic) {
         return interfaces(nic)
                 .filter(link -> link.hwaddr().equalsIgnoreCase(nic.hwaddr()))

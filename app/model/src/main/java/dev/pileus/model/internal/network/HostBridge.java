@@ -34,8 +34,9 @@ record HostBridge(Optional<JsonNode> state) {
     /// Returns why no traffic passes between the bridge and a NIC. A bridge that was created again
     /// lacks the NICs of the instances that were already running.
     ///
-    /// @param port the name of the NIC on the host; empty if unknown
-    Optional<Remark> fault(AttachedNic nic, String port) {
+    /// @param reported the NIC's host name in the instance's state. It is newer than the listed one
+    ///   after a restart, but the agent of a Windows or BSD guest reports its own name instead.
+    Optional<Remark> fault(AttachedNic nic, String reported) {
         if (state.isEmpty()) {
             return Optional.of(Remark.caution("networks.mark.noBridge", nic.title()));
         }
@@ -46,8 +47,10 @@ record HostBridge(Optional<JsonNode> state) {
         var ports = state.get().at("/bridge/upper_devices");
         boolean detached =
                 ports.isArray()
-                        && !port.isEmpty()
-                        && ports.valueStream().noneMatch(name -> name.asString("").equals(port));
+                        && !nic.hostName().isEmpty()
+                        && ports.valueStream()
+                                .map(port -> port.asString(""))
+                                .noneMatch(List.of(nic.hostName(), reported)::contains);
         return detached
                 ? Optional.of(Remark.caution("networks.mark.detached", nic.title()))
                 : Optional.empty();

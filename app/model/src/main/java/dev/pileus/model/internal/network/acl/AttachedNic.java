@@ -44,6 +44,11 @@ public record AttachedNic(Instance instance, String name, Map<String, String> ke
         return keys.getOrDefault("hwaddr", volatileKey("hwaddr")).toLowerCase(Locale.ROOT);
     }
 
+    /// Returns the name of the NIC on the host; empty while the instance is stopped.
+    public String hostName() {
+        return volatileKey("host_name");
+    }
+
     /// Returns the addresses that OVN last gave the NIC.
     public List<String> lastAddresses() {
         return CommaList.items(volatileKey("last_state.ip_addresses"));

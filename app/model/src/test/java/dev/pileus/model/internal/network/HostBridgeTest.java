@@ -1,0 +1,39 @@
+package dev.pileus.model.internal.network;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.api.Instance;
+import dev.pileus.api.Json;
+import dev.pileus.model.internal.network.acl.AttachedNic;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class HostBridgeTest {
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    {"upper_devices":["tap1"]} | tap1 | tap1     | false
+                    {"upper_devices":["tap1"]} | tap1 | Ethernet | false
+                    {"upper_devices":["tap2"]} | tap1 | tap2     | false
+                    {"upper_devices":["tap2"]} | ''   | Ethernet | false
+                    null                       | tap1 | tap1     | false
+                    {"upper_devices":["tap2"]} | tap1 | tap1     | true
+                    {"upper_devices":[]}       | tap1 | ''       | true
+                    """)
+    void callsANicDetachedOnlyIfNoneOfItsNamesIsAPort(
+            String ports, String listed, String reported, boolean detached) {
+        var json = "{\"name\":\"web\",\"config\":{\"volatile.eth0.host_name\":\"%s\"}}";
+        var instance = Json.mapper().readValue(json.formatted(listed), Instance.class);
+        var state = Json.mapper().readTree("{\"state\":\"up\",\"bridge\":" + ports + "}");
+
+        var fault =
+                new HostBridge(Optional.of(state))
+                        .fault(new AttachedNic(instance, "eth0", Map.of()), reported);
+
+        assertThat(fault.isPresent()).isEqualTo(detached);
+    }
+}
