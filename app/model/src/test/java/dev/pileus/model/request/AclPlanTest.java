@@ -122,8 +122,7 @@ class AclPlanTest {
     void forecastsAnEditOfTheRules(String ingress, String effect) {
         var plan = edit(ingress, "allow");
         assertThat(row(plan, "web")).startsWith(effect).endsWith("incoming connections on eth0");
-        // One caution names the running web, and one the stopped blog.
-        assertThat(plan.cautions()).hasSize(effect.startsWith("will have") ? 0 : 2);
+        assertThat(plan.cautions()).hasSize(effect.startsWith("will have") ? 0 : 1);
     }
 
     @Test
@@ -138,9 +137,15 @@ class AclPlanTest {
                 .startsWith("DOWN web may be disrupted");
     }
 
+    @Test
+    void anEffectCountsOnlyTheRunningInstances() {
+        assertThat(Briefings.effects(edit("", ""), image()).getFirst())
+                .contains("web is disrupted", "1 instance will be cut off");
+    }
+
     /// The forward leads to 10.99.0.2, and `db` is the only running instance on its bridge.
     @ParameterizedTest
-    @CsvSource({"10.99.0.2, true", "10.99.0.3, false", ", true"})
+    @CsvSource({"10.99.0.2, true", "10.99.0.3, false", "fd00::3, true", ", true"})
     void namesAPortUnlessItIsKnownToLeadNowhere(String addressOfDb, boolean named) {
         configure("br0", "security.acls", "a");
         var port = JsonFields.parse("protocol=tcp listen_port=80 target_address=10.99.0.2");
@@ -167,11 +172,7 @@ class AclPlanTest {
     @Test
     void namesTheInstancesOfAllProjectsThatShareTheAcl() {
         assertThat(cautions(edit("", "")))
-                .containsSubsequence(
-                        "1 instance will be cut off from all traffic on eth0",
-                        "web",
-                        "Once started, 1 stopped instance will be cut off from all traffic",
-                        "blog")
+                .contains("2 instances will be cut off from all traffic on eth0", "web", "blog")
                 .doesNotContain("till");
     }
 
@@ -220,8 +221,7 @@ class AclPlanTest {
                                         new ProfileUpdate("", Map.of(), Map.of("eth0", CLOSED_NIC)),
                                         "")));
         assertThat(cautions(plan))
-                .isEqualTo(
-                        "Once started, 1 stopped instance will be cut off from all traffic on eth0. cache");
+                .isEqualTo("1 instance will be cut off from all traffic on eth0. cache");
     }
 
     @Test
@@ -307,6 +307,8 @@ class AclPlanTest {
         add("db", "allow source=a");
         assertThat(cautions(network("ovn0", Map.of("security.acls", ""))))
                 .contains("will no longer match the rules that name a");
+        assertThat(Briefings.effects(network("ovn0", Map.of("security.acls", "")), image()))
+                .anyMatch(line -> line.startsWith("DOWN web may be disrupted"));
     }
 
     @Test

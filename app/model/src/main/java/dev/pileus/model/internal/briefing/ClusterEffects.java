@@ -99,7 +99,7 @@ final class ClusterEffects {
                     plan.subject(), kind.routesAfter(plan.subject(), changes, image), image);
         }
         var effects = new ArrayList<>(BlockedPorts.by(plan, image));
-        effects.addAll(plan.disruptions());
+        effects.addAll(plan.disruptions(image));
         if (plan.subject() instanceof Entity.Network network) {
             effects.addAll(BridgeOverlaps.ofEdit(network, changes, image));
         }

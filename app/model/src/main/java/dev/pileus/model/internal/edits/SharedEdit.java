@@ -64,7 +64,7 @@ public record SharedEdit(
     /// An instance that uses the resource.
     ///
     /// @param impacts only the disruptive ones, if there are any
-    public record User(InstanceKey instance, boolean stopped, List<Impact> impacts) {
+    public record User(InstanceKey instance, List<Impact> impacts) {
         public User {
             boolean disrupted = impacts.stream().anyMatch(Impact::disrupts);
             impacts =
@@ -140,7 +140,6 @@ public record SharedEdit(
                         .map(one ->
                                 new User(
                                         InstanceKey.of(one),
-                                        one.statusCode() == StatusCode.STOPPED,
                                         Stream.concat(
                                                         kind
                                                                 .impacts(
@@ -302,13 +301,21 @@ public record SharedEdit(
     }
 
     /// Returns an effect for each disrupted instance that is not known to be stopped.
-    public List<Effect> disruptions() {
+    public List<Effect> disruptions(ClusterImage image) {
         var effects = new ArrayList<Effect>();
-        for (var entry : disrupted(false).entrySet()) {
-            var caution = caution("config.shared.disrupts", entry.getKey(), entry.getValue());
-            entry.getValue().stream()
+        for (var entry : disrupted().entrySet()) {
+            var caution = caution(entry.getKey(), entry.getValue());
+            var running =
+                    entry.getValue().stream()
+                            .flatMap(key -> image.instance(key).stream())
+                            .filter(instance -> instance.statusCode() != StatusCode.STOPPED)
+                            .map(InstanceKey::of)
+                            .toList();
+            // The caution also counts stopped instances, and saved plans hold it in that form.
+            var reason = caution(entry.getKey(), running).headline();
+            running.stream()
                     .map(instance -> effect(entry.getKey().harm(), Affected.of(instance)))
-                    .map(effect -> effect.because(caution.headline()).withGrounds(List.of(caution)))
+                    .map(effect -> effect.because(reason).withGrounds(List.of(caution)))
                     .forEach(effects::add);
         }
         return effects;
@@ -322,11 +329,11 @@ public record SharedEdit(
         return effect.certainIf(harm == Impact.Harm.CUT_OFF);
     }
 
-    private Map<Impact, List<InstanceKey>> disrupted(boolean stopped) {
+    private Map<Impact, List<InstanceKey>> disrupted() {
         var disrupted = new LinkedHashMap<Impact, List<InstanceKey>>();
         for (var user : users) {
             for (var impact : user.impacts()) {
-                if (impact.disrupts() && user.stopped() == stopped) {
+                if (impact.disrupts()) {
                     disrupted.computeIfAbsent(impact, _ -> new ArrayList<>()).add(user.instance());
                 }
             }
@@ -334,21 +341,17 @@ public record SharedEdit(
         return disrupted;
     }
 
-    private static Remark caution(String key, Impact impact, List<InstanceKey> instances) {
+    private static Remark caution(Impact impact, List<InstanceKey> instances) {
         return new Remark(
                 Tone.CAUTION,
-                Phrase.of(key, instances.size(), impact.text()),
+                Phrase.of("config.shared.disrupts", instances.size(), impact.text()),
                 Phrase.firstOf(instances.stream().map(InstanceKey::title).toList(), NAMED, ", "));
     }
 
     @Override
     public List<Remark> cautions() {
         var cautions = new ArrayList<>(review.cautions());
-        for (boolean stopped : List.of(false, true)) {
-            var key = stopped ? "config.shared.disruptsStopped" : "config.shared.disrupts";
-            disrupted(stopped)
-                    .forEach((impact, instances) -> cautions.add(caution(key, impact, instances)));
-        }
+        disrupted().forEach((impact, instances) -> cautions.add(caution(impact, instances)));
         if (!doubts.isEmpty() && isNoticed()) {
             cautions.add(
                     new Remark(

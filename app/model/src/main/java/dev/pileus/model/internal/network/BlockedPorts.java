@@ -93,12 +93,15 @@ public record BlockedPorts(
                                 holder.isPresent() && access.level() != Level.PARTLY));
     }
 
-    /// Returns whether the NIC had addresses, but not the target, when the forward was observed.
+    /// Returns whether the NIC had an address of the target's family, but not the target, when the
+    /// forward was observed.
     private boolean hasOtherAddresses(AttachedNic nic, PortRoute route, PortRoute.Target target) {
+        boolean ipv6 = target.address().contains(":");
         return BridgeForwards.of(image, route.owner().network())
                 .filter(bridge -> bridge.forwardsTo(route.owner().member(), target.address()))
                 .map(bridge -> bridge.addresses().get(InstanceKey.of(nic.instance())))
-                .filter(addresses -> !addresses.isEmpty() && !addresses.contains(target.address()))
+                .filter(addresses -> !addresses.contains(target.address()))
+                .filter(addresses -> addresses.stream().anyMatch(own -> own.contains(":") == ipv6))
                 .isPresent();
     }
 

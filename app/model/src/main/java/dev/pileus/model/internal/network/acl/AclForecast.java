@@ -129,7 +129,7 @@ final class AclForecast {
                                                         ? "acl.impact.leaves"
                                                         : "acl.impact.joins",
                                                 id.name()),
-                                        Harm.LIMITED));
+                                        Harm.DISRUPTED));
         return Stream.concat(
                 in == out
                         ? in.on(name, "acl.traffic.all")
