@@ -7,6 +7,7 @@ import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.internal.state.OwnWork;
+import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.plan.InstancePrediction;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
@@ -122,10 +123,12 @@ public final class MemberActions {
     /// Returns why evacuate and restore are disabled: the member, which runs both itself, does not
     /// answer.
     private Optional<Phrase> silence(Subject entity) {
-
+        // Advises no start while the status proves nothing, as at the end of a repair.
+        boolean unproven = Doubt.aboutHeartbeats(cluster.image().get()).isPresent();
+        var key = unproven ? "members.listedOffline" : "plan.obstacle.offline";
         return member(entity)
-                .filter(MemberImage::isSilent)
-                .map(member -> Phrase.of("plan.obstacle.offline", member.name()));
+                .filter(member -> member.isSilent() || member.condition() == MemberStatus.OFFLINE)
+                .map(member -> Phrase.of(key, member.name()));
     }
 
     /// Returns the rolling maintenance or the repair that forbids changing a selected member.

@@ -52,6 +52,11 @@ public final class States {
             return OwnWork.LEFT_OUT_STATUS;
         }
         var status = status(member);
+        if (member.condition() == MemberStatus.OFFLINE
+                && member.member().isLeader()
+                && member.reachability().equals(Reachability.UNPROBED)) {
+            return Phrase.of("status.reach.unrecorded");
+        }
         if (confirmsStatus(member) || member.condition() == MemberStatus.OFFLINE) {
             return status;
         }
