@@ -16,6 +16,7 @@ import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Link;
+import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.Trouble;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -211,17 +212,23 @@ public final class ClusterStatus {
                 case SAFE -> Optional.of(withReason(quorum("safe", Tone.OK, quorum), image));
                 case NONE_TO_SPARE ->
                         Optional.of(withReason(quorum("tight", Tone.CAUTION, quorum), image));
-                // without a leader there is no quorum, even if a majority of voters responds
                 case LOST ->
                         Optional.of(
                                 quorum(
-                                        quorum.online() < quorum.majority() ? "lost" : "leaderless",
+                                        lacksVoters(image, quorum) ? "lost" : "leaderless",
                                         Tone.DANGER,
                                         quorum));
                 case UNKNOWN ->
                         Optional.of(withReason(quorum("unknown", Tone.NEUTRAL, quorum), image));
                 case STANDALONE -> Optional.empty();
             };
+        }
+
+        /// Returns whether too many voters are known to be silent. Otherwise only the lack of a
+        /// leader is known, and the number of answering voters may be far too low.
+        private static boolean lacksVoters(ClusterImage image, Quorum quorum) {
+            long silent = image.voters().stream().filter(MemberImage::isSilent).count();
+            return quorum.voters() - silent < quorum.majority();
         }
 
         /// Returns the pill with the days until the certificate expires; empty if the server does

@@ -100,6 +100,20 @@ class ClusterStatusIT {
         assertThat(FxThread.ask(() -> console.shell().notices().size())).isEqualTo(1);
     }
 
+    @Test
+    void countsNoVotersBeforeTheyAreProbed() {
+        var link =
+                new Link.Interrupted(new Trouble.NoLeader("no leader"), SampleCluster.SILENT_SINCE);
+
+        console.show(
+                HiddenOutages.withMembers(
+                        SampleCluster.interrupted(link),
+                        member -> member.with(Reachability.UNPROBED)));
+
+        assertThat(console.says("◆ No leader")).isTrue();
+        assertThat(console.says("0 of 3")).isFalse();
+    }
+
     private static ClusterImage withOneVoterLeft(Reachability survivor) {
         var silent = Reachability.silent(Probe.REQUEST, Optional.empty());
         return HiddenOutages.withMembers(

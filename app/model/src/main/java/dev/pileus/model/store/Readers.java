@@ -166,6 +166,10 @@ final class Readers implements AutoCloseable {
         if (link.unreadable(draft, trouble)) {
             members.outdate();
             publishMembers(draft);
+            if (trouble instanceof Trouble.NoLeader) {
+                // Until they are probed, members that had stopped answering look merely unknown.
+                direct.ask();
+            }
         } else {
             ask(Part.MEMBERS);
         }
