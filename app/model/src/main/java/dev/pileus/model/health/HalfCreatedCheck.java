@@ -13,7 +13,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// Finds storage pools and networks that are not completely created, or that a member cannot start.
+/// Finds storage pools and networks that are not completely created, or that a member cannot start
+/// or has lost.
 final class HalfCreatedCheck implements HealthCheck {
     @Override
     public void run(CheckRun run) {
@@ -93,6 +94,9 @@ final class HalfCreatedCheck implements HealthCheck {
     private static void judge(CheckRun run, Entity entity, String status, List<Warning> warnings) {
         var own = warnings.stream().filter(one -> isAbout(one, entity)).toList();
         if (status.equals(StoragePool.CREATED) && own.isEmpty()) {
+            if (entity instanceof Entity.Network network) {
+                judgeBridge(run, network);
+            }
             return;
         }
         var kind = entity instanceof Entity.StoragePool ? "pool" : "network";
@@ -113,6 +117,27 @@ final class HalfCreatedCheck implements HealthCheck {
                 Remedy.show(
                         Phrase.of(unfinished ? "health.half.advice" : "health.unavailable.advice"),
                         entity));
+    }
+
+    /// Reports a bridge that is down or deleted on a member whose running instances use it, which
+    /// raises no warning. An evacuation takes a member's bridges down on purpose.
+    private static void judgeBridge(CheckRun run, Entity.Network network) {
+        var image = run.image();
+        var members =
+                Availability.lacking(image, network.name())
+                        .filter(_ -> network.project().equals(Project.DEFAULT))
+                        .filter(member -> !image.isInMaintenance(member))
+                        .sorted()
+                        .toList();
+        if (!members.isEmpty()) {
+            run.found(
+                    Severity.ERROR,
+                    "network:" + Finding.subject(network.project(), network.name()),
+                    members.size(),
+                    Phrase.of("health.unavailable.network", network.name()),
+                    Phrase.of("health.bridge.evidence", CheckRun.names(members)),
+                    Remedy.show(Phrase.of("health.bridge.advice", network.name()), network));
+        }
     }
 
     private static boolean isAbout(Warning warning, Entity entity) {

@@ -27,7 +27,7 @@ public record Availability(Map<Item, State> states) {
 
     public enum State {
         AVAILABLE,
-        /// The member has failed to mount or start it.
+        /// The member has failed to mount or start it, or its bridge is down.
         UNAVAILABLE,
         /// The host lacks it or, for a network, its parent interface.
         MISSING,
@@ -80,6 +80,13 @@ public record Availability(Map<Item, State> states) {
         return find(image, new Item(member, Kind.INTERFACE, "", name)).orElse(State.UNKNOWN);
     }
 
+    /// Returns the members on which an interface was found to be missing or down.
+    public static Stream<String> lacking(ClusterImage image, String name) {
+        return faulty(image)
+                .filter(item -> item.kind() == Kind.INTERFACE && item.name().equals(name))
+                .map(Item::member);
+    }
+
     public static boolean lacksQemu(ClusterImage image, String member) {
         return find(image, new Item(member, Kind.QEMU, "", "")).equals(Optional.of(State.MISSING));
     }
@@ -88,12 +95,16 @@ public record Availability(Map<Item, State> states) {
     /// network in the warning itself.
     public static Stream<Item> causes(ClusterImage image, Warning warning) {
         var kind = warning.type().equals(POOL_WARNING) ? Kind.POOL : Kind.NETWORK;
+        return faulty(image)
+                .filter(item -> item.kind() == kind && item.member().equals(warning.location()));
+    }
+
+    private static Stream<Item> faulty(ClusterImage image) {
         return Observations.of(image).get(Availability.class).stream()
                 .flatMap(all -> all.states.entrySet().stream())
                 .filter(one ->
                         one.getValue() == State.UNAVAILABLE || one.getValue() == State.MISSING)
-                .map(Map.Entry::getKey)
-                .filter(item -> item.kind() == kind && item.member().equals(warning.location()));
+                .map(Map.Entry::getKey);
     }
 
     /// Returns the members with an unresolved warning of a type.

@@ -159,7 +159,7 @@ final class AvailabilityObserver implements ApiObserver {
         var member = image.members().isEmpty() ? "" : item.member();
         return switch (item.kind()) {
             case POOL -> state(api.storagePools().getAt(member, item.name()).status());
-            case INTERFACE -> exists(api, member, item.name()) ? State.AVAILABLE : State.MISSING;
+            case INTERFACE -> link(api, image, member, item.name());
             case QEMU ->
                     api.server().get(member).value().environment().driver().equals("lxc")
                             ? State.MISSING
@@ -169,7 +169,7 @@ final class AvailabilityObserver implements ApiObserver {
                 var parent = local.config().getOrDefault("parent", "");
                 yield ON_PARENT.contains(local.type())
                                 && isHostInterface(image, parent)
-                                && !exists(api, member, parent)
+                                && link(api, image, member, parent) == State.MISSING
                         ? State.MISSING
                         : state(local.status());
             }
@@ -184,8 +184,11 @@ final class AvailabilityObserver implements ApiObserver {
         return !name.isEmpty() && image.definitions().network(Project.DEFAULT, name).isEmpty();
     }
 
-    private static boolean exists(ServerApi api, String member, String hostInterface) {
-        return Reads.ifFound(() -> api.networks().state(Project.DEFAULT, hostInterface, member))
-                .isPresent();
+    /// Reports a managed bridge that is down as unavailable. Other interfaces only have to exist.
+    private static State link(ServerApi api, ClusterImage image, String member, String name) {
+        return Reads.ifFound(() -> api.networks().state(Project.DEFAULT, name, member))
+                .map(link -> link.state().equals("down") && !isHostInterface(image, name))
+                .map(down -> down ? State.UNAVAILABLE : State.AVAILABLE)
+                .orElse(State.MISSING);
     }
 }

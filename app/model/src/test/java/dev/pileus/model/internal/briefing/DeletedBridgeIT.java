@@ -3,12 +3,17 @@ package dev.pileus.model.internal.briefing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pileus.model.health.CheckCode;
 import dev.pileus.model.health.HealthChecks;
+import dev.pileus.model.health.HealthSurvey;
 import dev.pileus.model.instances.PowerChange.Power;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.FreshImage;
 import dev.pileus.model.store.Peers;
+import dev.pileus.model.text.Language;
+import dev.pileus.model.text.Messages;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
@@ -18,12 +23,14 @@ import dev.pileus.testkit.RealContainers;
 import dev.pileus.testkit.RealIncus;
 import dev.pileus.testkit.RealLxd;
 import dev.pileus.testkit.RealPileus;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Compares the plan of a restart with its outcome, after a bridge was deleted on the host.
+/// Compares Health and the plan of a restart with the outcome, after a bridge was deleted on the
+/// host.
 class DeletedBridgeIT {
     private static final ClusterOptions OPTIONS = ClusterOptions.size(2).inNamespaces();
 
@@ -48,7 +55,8 @@ class DeletedBridgeIT {
     @RealContainers
     void ourEngineCreatesTheBridgeAgain() throws InterruptedException {
         try (var cluster = PileusCluster.start(OPTIONS)) {
-            loseBridge(cluster);
+            createBridge(cluster);
+            cluster.inside("m2", "ip", "link", "delete", "lan").output();
 
             assertThat(restart(cluster)).containsExactly("RESTARTS web restarts");
             cluster.client("restart", "--force", "web");
@@ -57,7 +65,15 @@ class DeletedBridgeIT {
     }
 
     private static void staysStopped(RealCluster cluster) throws InterruptedException {
-        loseBridge(cluster);
+        createBridge(cluster);
+        assertThat(findings(cluster)).isEmpty();
+        for (var command : List.of("ip link set lan down", "ip link delete lan")) {
+            cluster.inside("m2", command.split(" ", -1)).output();
+            assertThat(findings(cluster))
+                    .singleElement()
+                    .asString()
+                    .contains("lan", "deleted on m2");
+        }
 
         assertThat(restart(cluster))
                 .singleElement()
@@ -66,28 +82,41 @@ class DeletedBridgeIT {
         assertThatThrownBy(() -> cluster.client("restart", "--force", "web"))
                 .hasMessageContaining("lan");
         assertThat(cluster.client("list", "-f", "csv", "-c", "s")).isEqualTo("STOPPED");
+
+        cluster.stopDaemon("m2");
+        cluster.startDaemon("m2");
+        cluster.awaitOnline();
+        assertThat(cluster.inside("m2", "ip", "link", "show", "lan").output()).contains("UP");
     }
 
-    private static void loseBridge(RealCluster cluster) throws InterruptedException {
+    private static void createBridge(RealCluster cluster) throws InterruptedException {
         cluster.client("network", "create", "lan", "--target", "m1");
         cluster.client("network", "create", "lan", "--target", "m2");
         cluster.client(
                 "network", "create", "lan", "ipv4.address=10.77.0.1/24", "ipv6.address=none");
         cluster.launch("web", "m2", "--network", "lan");
         assertThat(restart(cluster)).containsExactly("RESTARTS web restarts");
-        cluster.inside("m2", "ip", "link", "delete", "lan").output();
     }
 
     private static List<String> restart(RealCluster cluster) throws InterruptedException {
+        var image = read(cluster);
+        var request = InstanceRequest.ChangePower.of(Power.RESTART, image.instances(), false);
+        return Briefings.effects(request.plan(image, PlanningContext.of("")), image);
+    }
+
+    private static List<String> findings(RealCluster cluster) throws InterruptedException {
+        var image = read(cluster);
+        var messages = new Messages(Language.ENGLISH, Clock.systemUTC());
+        return HealthChecks.evaluate(image, HealthSurvey.NONE, image.takenAt()).findings().stream()
+                .filter(finding -> finding.code() == CheckCode.HALF_CREATED)
+                .map(finding -> messages.text(finding.message()))
+                .toList();
+    }
+
+    private static ClusterImage read(RealCluster cluster) throws InterruptedException {
         try (var api = Peers.overHttps(cluster, "m1")) {
-            var image =
-                    FreshImage.read(
-                            api,
-                            HealthChecks.PARTS,
-                            Duration.ofSeconds(30),
-                            InstantSource.system());
-            var request = InstanceRequest.ChangePower.of(Power.RESTART, image.instances(), false);
-            return Briefings.effects(request.plan(image, PlanningContext.of("")), image);
+            return FreshImage.read(
+                    api, HealthChecks.PARTS, Duration.ofSeconds(30), InstantSource.system());
         }
     }
 }
