@@ -18,6 +18,7 @@ import dev.pileus.model.internal.network.NetworkItem;
 import dev.pileus.model.internal.network.NetworkSurvey;
 import dev.pileus.model.internal.network.PortMarks;
 import dev.pileus.model.internal.network.PortRoute;
+import dev.pileus.model.internal.network.TrafficPath;
 import dev.pileus.model.internal.network.acl.AclRule;
 import dev.pileus.model.internal.network.acl.NetworkAcl;
 import dev.pileus.model.internal.planning.PlanFacts;
@@ -144,6 +145,23 @@ class PublishedPortsTest {
         assertThat(mark(STRAY)).isEqualTo("CAUTION No instance has this address");
         scene.restricted();
         assertThat(mark(STRAY)).startsWith("NEUTRAL Unknown");
+    }
+
+    @Test
+    void callsANetworkEmptyOnlyIfEveryInstanceIsVisible() throws Exception {
+        recorded.instances().clear();
+        assertThat(path()).contains("No instances");
+        scene.restricted();
+        assertThat(path()).contains("Instances unknown").doesNotContain("No instances");
+    }
+
+    private String path() throws Exception {
+        try (var script = script();
+                var client = script.client()) {
+            var image = image(client);
+            var network = image.definitions().network("default", "ovn0").orElseThrow();
+            return LiveRequests.said(TrafficPath.of(NetworkSurvey.read(client, network, image)));
+        }
     }
 
     @Test

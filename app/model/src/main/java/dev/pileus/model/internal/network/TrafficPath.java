@@ -122,6 +122,9 @@ public final class TrafficPath {
                 ResourceKinds.NETWORK
                         .doubts(ResourceKinds.NETWORK.subject(survey.network()), survey.image())
                         .isEmpty();
+        if (nics.isEmpty() && !complete) {
+            return stage(Phrase.of("networks.path.unknown"), Phrase.of("networks.path.unlisted"));
+        }
         return stage(
                 Phrase.of(
                         "networks.path.instances",
