@@ -81,7 +81,7 @@ final class RepairEffects {
 
     /// Names the recorded instances, which prove nothing about what the member holds now.
     private static Effect unknownOn(String member, ClusterImage image) {
-        var effect = givenUp(Affected.Type.MEMBER.named(member)).certainIf(false);
+        var effect = atRisk(Affected.Type.MEMBER.named(member), "repair.effect.unknown");
         var recorded =
                 OutageFacts.of(image).recorded().getOrDefault(member, List.of()).stream()
                         .filter(key -> image.instance(key).isEmpty())
@@ -99,7 +99,13 @@ final class RepairEffects {
     }
 
     private static Effect givenUp(Affected subject) {
-        return Effect.of(Kind.DATA_LOST, subject, "repair.effect.givenUp")
+        return atRisk(subject, "repair.effect.givenUp");
+    }
+
+    /// The loss is not certain: the repair erases nothing, and a replacement can keep the disks.
+    private static Effect atRisk(Affected subject, String statement) {
+        return Effect.of(Kind.DATA_LOST, subject, statement)
+                .certainIf(false)
                 .because(Phrase.of("repair.effect.save"));
     }
 }

@@ -127,8 +127,8 @@ class DatabaseRepairTest {
 
         assertThat(effects(scene))
                 .contains(
-                        "DATA_LOST web is given up",
-                        "DATA_LOST local/data · m2 is given up",
+                        "DATA_LOST web may be lost with its member",
+                        "DATA_LOST local/data · m2 may be lost with its member",
                         "copy its pools",
                         "DOWN db stays stopped")
                 .doesNotContain("kept", "logs", "Unknown");
