@@ -19,6 +19,7 @@ import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.store.Peers;
+import dev.pileus.model.text.Tone;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.RealContainers;
@@ -186,6 +187,15 @@ class PublishedPortsIT {
                         .network("default", "br0")
                         .filter(one -> one.status().equals("Created"))
                         .isPresent());
+        eventually(() -> {
+            var port = JsonFields.parse("protocol=tcp listen_port=80 target_address=10.99.0.2");
+            var image = console.image();
+            var network = image.definitions().network("default", "br0").orElseThrow();
+            var marks = new PortMarks(NetworkSurvey.read(console.client, network, image));
+            assertThat(marks.of(PortRoute.of(BRIDGED, port, List.of(port))).tone())
+                    .as("the forecast of the first port")
+                    .isEqualTo(Tone.OK);
+        });
         publish(BRIDGED, 8080, "10.99.0.2");
         expect(BRIDGED, 8080, "Leads to a running instance", "near");
         publish(BRIDGED, 8081, "10.99.0.3");

@@ -1,5 +1,6 @@
 package dev.pileus.desktop.network.internal;
 
+import dev.pileus.base.internal.IpLiterals;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.FormWorkflow;
@@ -13,11 +14,13 @@ import dev.pileus.model.internal.network.PortRoute;
 import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.collections.FXCollections;
@@ -50,8 +53,14 @@ final class PublishPortWorkflow extends FormWorkflow {
         survey.book().holdings().stream()
                 .filter(one -> one.nic().isPresent())
                 .forEach(one -> targets.put(one.name() + " · " + one.address(), one));
-        target.set(targets.isEmpty() ? "" : targets.firstKey());
+        targets.entrySet().stream()
+                .min(Comparator.comparing(entry -> !isRunning(entry.getValue())))
+                .ifPresent(entry -> target.set(entry.getKey()));
         watch(List.of(target, port, protocol, listenAddress, listenPort));
+    }
+
+    private static boolean isRunning(AddressBook.Holding holding) {
+        return holding.nic().filter(nic -> nic.instance().isRunning()).isPresent();
     }
 
     /// Says which listen addresses a network can have.
@@ -70,11 +79,8 @@ final class PublishPortWorkflow extends FormWorkflow {
             form.explanation(Phrase.of("networks.none.targets"));
             return;
         }
-        var used =
-                KIND.on(survey.network(), survey.image()).stream()
-                        .map(one -> one.id().name())
-                        .distinct()
-                        .toList();
+        var suggested = FXCollections.observableArrayList(listenAddresses());
+        target.subscribe(() -> suggested.setAll(listenAddresses()));
         form.add(
                         field(form, "instance")
                                 .select("publish-target", target, List.copyOf(targets.keySet()))
@@ -93,10 +99,7 @@ final class PublishPortWorkflow extends FormWorkflow {
                         new HBox(
                                 10,
                                 field(form, "listen_address")
-                                        .suggesting(
-                                                "publish-address",
-                                                listenAddress,
-                                                FXCollections.observableList(used))
+                                        .suggesting("publish-address", listenAddress, suggested)
                                         .node(),
                                 field(form, "listen_port")
                                         .text(
@@ -106,6 +109,18 @@ final class PublishPortWorkflow extends FormWorkflow {
                                         .node()))
                 .note(listenHint(survey))
                 .note(this::forecast, target, port, protocol, listenAddress, listenPort);
+    }
+
+    /// Returns the listen addresses in use and, on a bridge, the address of the instance's member.
+    private List<String> listenAddresses() {
+        var used = KIND.on(survey.network(), survey.image()).stream().map(item -> item.id().name());
+        var own =
+                survey.image()
+                        .member(chosen().member())
+                        .filter(_ -> survey.network().type().equals("bridge"))
+                        .map(PortRoute::hostOf)
+                        .filter(host -> IpLiterals.parse(host).isPresent());
+        return Stream.concat(used, own.stream()).distinct().toList();
     }
 
     private static Form field(Form form, String key) {

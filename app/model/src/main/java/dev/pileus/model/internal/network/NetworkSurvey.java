@@ -30,7 +30,7 @@ import tools.jackson.databind.JsonNode;
 ///
 /// @param leasesUnread why leases are missing from the book
 /// @param chassis the host name of the active OVN gateway; empty if none was reported
-/// @param bridges by member, those with a forward to a running instance, as far as read
+/// @param bridges by member, those on which a guest has reported its addresses, as far as read
 /// @param health the states of the load balancers that check their backends, as far as read
 public record NetworkSurvey(
         Network network,
@@ -137,7 +137,7 @@ public record NetworkSurvey(
 
     private static Stream<String> bridgeMembers(
             AddressBook book, Network network, ClusterImage image) {
-        return targets(book, network, image)
+        return book.nics().stream()
                 .filter(nic -> network.type().equals("bridge") && book.hasReport(nic))
                 .map(nic -> HostBridge.memberOf(nic, image))
                 .distinct();

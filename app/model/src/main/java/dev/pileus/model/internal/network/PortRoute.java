@@ -104,8 +104,13 @@ public record PortRoute(NetworkItem.Id owner, String protocol, String ports, Lis
 
     /// Returns whether the listen address is that of a member's API.
     boolean listensAt(MemberImage member) {
+        return hostOf(member).equals(owner.name());
+    }
+
+    /// Returns the address or host name of a member's API, without the port.
+    public static String hostOf(MemberImage member) {
         var host = member.member().url().replaceAll("https://|[\\[\\]]|:\\d+$", "");
-        return IpLiterals.normalized(host).equals(owner.name());
+        return IpLiterals.normalized(host);
     }
 
     /// Returns a text such as `web-1, web-2 · port 8443`.
