@@ -142,7 +142,7 @@ class OwnWorkIT {
             window.photograph("own-work-repair-map");
             assertThat(window.says("start it first")).isFalse();
             window.click("#nav-health");
-            window.awaitSaid("Remove m2 by force");
+            window.awaitSaid("Replace or remove m2");
             window.photograph("own-work-repair-health");
             assertThat(window.says("and bring it back")).isFalse();
             assertThat(window.says("at least three members are online")).isFalse();
@@ -153,8 +153,8 @@ class OwnWorkIT {
                     .contains("Cluster repair: Go on with the copy of m1")
                     .anyMatch(title -> title.matches("Failed: .*twice"));
             window.click("#nav-health");
-            window.awaitSaid("Remove m3 by force");
-            window.robot().clickOn("Remove m3 by force");
+            window.awaitSaid("Replace or remove m3");
+            window.robot().clickOn("Replace or remove m3");
             window.click("#plan-acknowledgement");
             window.click("#plan-run");
             window.awaitImage("m3 is removed", TIMEOUT, image -> image.member("m3").isEmpty());
