@@ -226,6 +226,7 @@ final class WizardController<P> {
         pageLife.close();
         pageLife = lifetime.child();
         page.getChildren().setAll(workflow.open(wanted, messages, pageLife));
+        scroll.setVvalue(scroll.getVmin());
         var more = workflow.openBeside(wanted, messages, pageLife);
         beside.setContent(more.orElse(null));
         Widgets.show(beside, more.isPresent());

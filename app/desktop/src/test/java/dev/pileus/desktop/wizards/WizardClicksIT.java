@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.desktop.Desktop;
 import dev.pileus.desktop.SampleConsole;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.theme.Look;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.input.MouseEvent;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -68,6 +70,21 @@ class WizardClicksIT {
                     .isEqualTo(((Label) bar.lookup(".to-come .step-name")).getTextFill());
         });
         Desktop.act(lifetime::close);
+    }
+
+    @Test
+    void aPageOpensAtItsTop() {
+        try (var console = SampleConsole.usual(settings)) {
+            Desktop.act(() ->
+                    WizardDialog.open(console.shell(), new Lifetime(), _ -> new NumberedPages()));
+            Desktop.settle();
+            var scroll = (ScrollPane) console.node(".dialog-scroll");
+            Desktop.act(() -> scroll.setVvalue(1));
+
+            console.click("#wizard-next");
+
+            assertThat(FxThread.ask(scroll::getVvalue)).isZero();
+        }
     }
 
     private static final class NumberedPages extends WizardWorkflow<Integer> {
