@@ -28,18 +28,31 @@ import javafx.scene.layout.VBox;
 public final class RecentChanges implements Content {
     private static final int SHOWN = 4;
 
+    /// How many of the newest entries are searched for changes.
+    private static final int READ = 100;
+
     private final ClusterHistory history;
     private final ClusterHistory.Read<List<RecordedEntry>> newest;
 
     public RecentChanges(ClusterHistory history) {
         this.history = history;
-        newest = store -> store.find(HistoryQuery.ALL, SHOWN);
+        newest = store -> changes(store.find(HistoryQuery.ALL, READ));
     }
 
     /// Shows only the entries about one subject.
     public RecentChanges(ClusterHistory history, HistorySubject subject) {
         this.history = history;
-        newest = store -> store.about(subject, SHOWN);
+        newest = store -> changes(store.about(subject, READ));
+    }
+
+    /// Leaves out the reads that servers report, such as the downloads of a backup.
+    static List<RecordedEntry> changes(List<RecordedEntry> entries) {
+        return entries.stream()
+                .filter(entry ->
+                        !(entry.content() instanceof RecordedEntry.Reported(var action)
+                                && action.endsWith("-retrieved")))
+                .limit(SHOWN)
+                .toList();
     }
 
     static String styleSheet() {
