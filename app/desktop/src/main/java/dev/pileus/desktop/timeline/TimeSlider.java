@@ -12,6 +12,7 @@ import dev.pileus.desktop.timeline.SliderState.Shown;
 import dev.pileus.model.history.HistoryRecorder;
 import dev.pileus.model.history.HistoryStore;
 import dev.pileus.model.store.Entity;
+import dev.pileus.model.store.Link;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.timeline.Timeline;
@@ -116,6 +117,14 @@ public final class TimeSlider {
                 history.revision(),
                 _ -> {
                     if (showsMap()) {
+                        slider.refreshIfDue();
+                    }
+                });
+        // Nothing is recorded during an outage, but the present moves on.
+        lifetime.follow(
+                cluster.image(),
+                image -> {
+                    if (image.link() instanceof Link.Interrupted && showsMap()) {
                         slider.refreshIfDue();
                     }
                 });
