@@ -127,7 +127,7 @@ public final class MemberActions {
         boolean unproven = Doubt.aboutHeartbeats(cluster.image().get()).isPresent();
         var key = unproven ? "members.listedOffline" : "plan.obstacle.offline";
         return member(entity)
-                .filter(member -> member.isSilent() || member.condition() == MemberStatus.OFFLINE)
+                .filter(MemberImage::isSilent)
                 .map(member -> Phrase.of(key, member.name()));
     }
 

@@ -129,6 +129,12 @@ class ClusterStatusIT {
         assertThat(console.says("records no heartbeats")).isTrue();
         assertThat(console.says("Quorum lost")).isFalse();
         assertThat(console.says("has no quorum")).isFalse();
+        var image = SampleCluster.withoutHeartbeats();
+        var leader = image.leader().orElseThrow().name();
+        assertThat(console.says("No heartbeat recorded")).isTrue();
+        assertThat(FxThread.ask(() -> console.shell().silentMembers().get()))
+                .hasSize(image.members().size() - 1)
+                .doesNotContain(leader);
     }
 
     @Test

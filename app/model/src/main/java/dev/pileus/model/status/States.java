@@ -6,6 +6,7 @@ import dev.pileus.api.Operation;
 import dev.pileus.api.StatusCode;
 import dev.pileus.api.UpgradeWait;
 import dev.pileus.api.Warning;
+import dev.pileus.model.internal.state.OfflineLeader;
 import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.store.ClusterImage;
@@ -38,6 +39,9 @@ public final class States {
         if (OwnWork.isLeftOut(member)) {
             return Tone.DANGER;
         }
+        if (OfflineLeader.is(member)) {
+            return Tone.CAUTION;
+        }
         return switch (member.reachability().state()) {
             case ANSWERS -> tone(member.condition());
             case SILENT -> Tone.DANGER;
@@ -51,12 +55,10 @@ public final class States {
         if (OwnWork.isLeftOut(member)) {
             return OwnWork.LEFT_OUT_STATUS;
         }
-        var status = status(member);
-        if (member.condition() == MemberStatus.OFFLINE
-                && member.member().isLeader()
-                && member.reachability().equals(Reachability.UNPROBED)) {
+        if (OfflineLeader.is(member)) {
             return Phrase.of("status.reach.unrecorded");
         }
+        var status = status(member);
         if (confirmsStatus(member) || member.condition() == MemberStatus.OFFLINE) {
             return status;
         }
@@ -228,6 +230,9 @@ public final class States {
                                     Phrase.of("ownwork.leftOut.refused", member.name()),
                                     Phrase.of("ownwork.leftOut.advice"))
                             .sentences());
+        }
+        if (OfflineLeader.is(member)) {
+            return Optional.of(DoubtTexts.of(new Doubt.StalledHeartbeats(member.name())));
         }
         if (!member.isSilent()) {
             return Doubt.about(member)

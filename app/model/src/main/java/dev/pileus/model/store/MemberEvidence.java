@@ -33,12 +33,7 @@ final class MemberEvidence {
         var before = status;
         status = member.condition();
         direct = Optional.empty();
-        if (status == MemberStatus.OFFLINE && member.isLeader()) {
-            // The list needs a running leader, so only the record of its heartbeat is missing.
-            answered = Instant.MIN;
-            failingSince = null;
-            wasOffline = false;
-        } else if (status == MemberStatus.OFFLINE) {
+        if (status == MemberStatus.OFFLINE) {
             wasOffline = true;
             failingSince =
                     HeartbeatMessage.silentSince(member.message())

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Json;
 import dev.pileus.model.internal.state.MemoryReading;
-import dev.pileus.model.status.States;
-import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -80,26 +78,6 @@ class MemberObservationsTest {
 
         assertThat(found.state()).isEqualTo(state);
         assertThat(found.probe()).isEqualTo(probe);
-    }
-
-    @Test
-    void doesNotCallTheLeaderSilentThatListsItselfAsOffline() {
-        var book = new MemberObservations();
-        var fields =
-                Map.of(
-                        "server_name",
-                        "m1",
-                        "status",
-                        "Offline",
-                        "roles",
-                        List.of("database-leader"));
-        book.seen(List.of(member("Offline")), Instant.EPOCH);
-        book.seen(List.of(Json.mapper().convertValue(fields, ClusterMember.class)), Instant.EPOCH);
-
-        var leader = book.images(Instant.EPOCH, THRESHOLD).getFirst();
-
-        assertThat(leader.reachability()).isEqualTo(Reachability.UNPROBED);
-        assertThat(States.name(leader)).isEqualTo(Phrase.of("status.reach.unrecorded"));
     }
 
     @Test

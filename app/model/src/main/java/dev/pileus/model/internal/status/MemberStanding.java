@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.status;
 
+import dev.pileus.model.internal.state.OfflineLeader;
 import dev.pileus.model.internal.state.OwnWork;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
@@ -27,6 +28,7 @@ public record MemberStanding(Tone tone, Phrase name) {
     public static List<String> missing(ClusterImage image) {
         return States.silent(image).stream()
                 .filter(Predicate.not(OwnWork.of(image)::expectsOutage))
+                .filter(name -> image.member(name).filter(OfflineLeader::is).isEmpty())
                 .sorted()
                 .toList();
     }

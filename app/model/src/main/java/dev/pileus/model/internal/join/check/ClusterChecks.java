@@ -4,6 +4,7 @@ import dev.pileus.api.MemberStatus;
 import dev.pileus.model.internal.join.check.JoinCheck.Topic;
 import dev.pileus.model.internal.members.RemovalPlan;
 import dev.pileus.model.internal.microcloud.MicroCloud;
+import dev.pileus.model.internal.state.OfflineLeader;
 import dev.pileus.model.members.CephRemovalPlan;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.plan.StockCommands;
@@ -37,6 +38,7 @@ public final class ClusterChecks {
     public static boolean offersReplacement(ClusterImage cluster, String name) {
         return cluster.member(name)
                         .filter(member -> member.isSilent() && !member.hasManagedCeph())
+                        .filter(member -> !OfflineLeader.is(member))
                         .isPresent()
                 && obstacle(cluster).isEmpty();
     }
