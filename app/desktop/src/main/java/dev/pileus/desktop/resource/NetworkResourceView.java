@@ -5,12 +5,13 @@ import dev.pileus.desktop.content.Column;
 import dev.pileus.desktop.content.Fact;
 import dev.pileus.desktop.content.PlainPage;
 import dev.pileus.desktop.shell.View;
+import dev.pileus.model.internal.network.BridgeFault;
 import dev.pileus.model.internal.network.NetworkSurvey;
 import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.text.GuidePage.Table;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Tone;
 import java.util.List;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 
@@ -20,40 +21,49 @@ final class NetworkResourceView extends ResourceView<Network> {
         super(ResourceKinds.NETWORK, View.Place.NETWORKS, MaterialDesignL.LAN);
     }
 
+    /// A network with its state, in which a lost bridge takes the place of `Created`.
+    record Row(Network network, Tone tone, Phrase status) {
+        static Row of(Network network, ClusterImage cluster) {
+            var status = network.status();
+            return BridgeFault.of(network, cluster)
+                    .map(fault -> new Row(network, Tone.DANGER, fault.status()))
+                    .orElse(new Row(network, States.defined(status), States.definition(status)));
+        }
+
+        String config(String key) {
+            return network.config().getOrDefault(key, "");
+        }
+    }
+
     @Override
-    public Table<Network, ?> table() {
-        return Table.of(
+    public Table<Network, Row> table() {
+        return new Table<>(
                 "type:bridge",
                 "network.create",
                 List.of(
-                        Column.of("name", Network::name)
-                                .dotted(network -> States.defined(network.status())),
-                        Column.word(
-                                "status",
-                                network -> States.definition(network.status()),
-                                Network::status),
-                        Column.of("type", Network::type),
-                        Column.of(
-                                "ipv4",
-                                network -> network.config().getOrDefault("ipv4.address", "")),
-                        Column.of(
-                                "ipv6",
-                                network -> network.config().getOrDefault("ipv6.address", "")),
-                        Column.number("count", network -> network.locations().size()),
-                        Column.number("users", network -> network.usedBy().size()),
-                        Column.of("project", Network::project),
-                        Column.of("description", Network::description)));
+                        Column.<Row>of("name", row -> row.network().name()).dotted(Row::tone),
+                        Column.word("status", Row::status, row -> row.network().status()),
+                        Column.of("type", row -> row.network().type()),
+                        Column.of("ipv4", row -> row.config("ipv4.address")),
+                        Column.of("ipv6", row -> row.config("ipv6.address")),
+                        Column.number("count", row -> row.network().locations().size()),
+                        Column.number("users", row -> row.network().usedBy().size()),
+                        Column.of("project", row -> row.network().project()),
+                        Column.of("description", row -> row.network().description())),
+                Row::of,
+                Row::network);
     }
 
     @Override
     public PlainPage page(Network network, ClusterImage cluster) {
+        var row = Row.of(network, cluster);
         return new PlainPage(
                 Phrase.verbatim(network.name()),
-                States.defined(network.status()),
+                row.tone(),
                 PlainPage.joined(
                         Phrase.verbatim(network.type()),
                         Phrase.verbatim(NetworkSurvey.subnets(network)),
-                        States.definition(network.status())),
+                        row.status()),
                 List.of(
                         Fact.of(
                                 "inspector.ipv4",

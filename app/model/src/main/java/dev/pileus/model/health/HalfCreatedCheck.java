@@ -3,6 +3,7 @@ package dev.pileus.model.health;
 import dev.pileus.api.Project;
 import dev.pileus.api.StoragePool;
 import dev.pileus.api.Warning;
+import dev.pileus.model.internal.network.BridgeFault;
 import dev.pileus.model.internal.state.Availability;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.UnreadPart.Part;
@@ -119,25 +120,30 @@ final class HalfCreatedCheck implements HealthCheck {
                         entity));
     }
 
-    /// Reports a bridge that is down or deleted on a member whose running instances use it, which
-    /// raises no warning. An evacuation takes a member's bridges down on purpose.
     private static void judgeBridge(CheckRun run, Entity.Network network) {
-        var image = run.image();
-        var members =
-                Availability.lacking(image, network.name())
-                        .filter(_ -> network.project().equals(Project.DEFAULT))
-                        .filter(member -> !image.isInMaintenance(member))
-                        .sorted()
-                        .toList();
-        if (!members.isEmpty()) {
-            run.found(
-                    Severity.ERROR,
-                    "network:" + Finding.subject(network.project(), network.name()),
-                    members.size(),
-                    Phrase.of("health.unavailable.network", network.name()),
-                    Phrase.of("health.bridge.evidence", CheckRun.names(members)),
-                    Remedy.show(Phrase.of("health.bridge.advice", network.name()), network));
-        }
+        run.image()
+                .definitions()
+                .network(network.project(), network.name())
+                .flatMap(listed -> BridgeFault.of(listed, run.image()))
+                .ifPresent(fault -> report(run, network, fault));
+    }
+
+    private static void report(CheckRun run, Entity.Network network, BridgeFault fault) {
+        var name = network.name();
+        run.found(
+                Severity.ERROR,
+                "network:" + Finding.subject(network.project(), name),
+                fault.members().size(),
+                Phrase.of(
+                        fault.deleted() ? "health.bridge.missing" : "health.bridge.down",
+                        name,
+                        fault.names()),
+                Phrase.of("health.bridge.evidence"),
+                Remedy.show(
+                        fault.deleted()
+                                ? Phrase.of("health.bridge.missing.advice")
+                                : Phrase.of("health.bridge.down.advice", name),
+                        network));
     }
 
     private static boolean isAbout(Warning warning, Entity entity) {

@@ -67,13 +67,10 @@ class DeletedBridgeIT {
     private static void staysStopped(RealCluster cluster) throws InterruptedException {
         createBridge(cluster);
         assertThat(findings(cluster)).isEmpty();
-        for (var command : List.of("ip link set lan down", "ip link delete lan")) {
-            cluster.inside("m2", command.split(" ", -1)).output();
-            assertThat(findings(cluster))
-                    .singleElement()
-                    .asString()
-                    .contains("lan", "deleted on m2");
-        }
+        cluster.inside("m2", "ip", "link", "set", "lan", "down").output();
+        assertThat(findings(cluster)).singleElement().asString().contains("lan is down on m2");
+        cluster.inside("m2", "ip", "link", "delete", "lan").output();
+        assertThat(findings(cluster)).singleElement().asString().contains("lan is missing on m2");
 
         assertThat(restart(cluster))
                 .singleElement()

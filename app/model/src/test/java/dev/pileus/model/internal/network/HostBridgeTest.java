@@ -26,8 +26,8 @@ class HostBridgeTest {
                     """)
     void callsANicDetachedOnlyIfNoneOfItsNamesIsAPort(
             String ports, String listed, String reported, boolean detached) {
-        var json = "{\"name\":\"web\",\"config\":{\"volatile.eth0.host_name\":\"%s\"}}";
-        var instance = Json.mapper().readValue(json.formatted(listed), Instance.class);
+        var fields = Map.of("name", "web", "config", Map.of("volatile.eth0.host_name", listed));
+        var instance = Json.mapper().convertValue(fields, Instance.class);
         var state = Json.mapper().readTree("{\"state\":\"up\",\"bridge\":" + ports + "}");
 
         var fault =
