@@ -11,6 +11,7 @@ import dev.pileus.api.Profile;
 import dev.pileus.api.Profile.ProfileUpdate;
 import dev.pileus.api.Project;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.internal.briefing.Briefings;
 import dev.pileus.model.internal.edits.ResourceRequest;
 import dev.pileus.model.internal.network.ForwardKind;
@@ -141,6 +142,17 @@ class AclPlanTest {
     void anEffectCountsOnlyTheRunningInstances() {
         assertThat(Briefings.effects(edit("", ""), image()).getFirst())
                 .contains("web is disrupted", "1 instance will be cut off");
+        assertThat(Briefings.effects(edit("", ""), image()))
+                .anyMatch(line -> line.matches("NOTE blog.* is stopped, and will be affected.*"));
+    }
+
+    @Test
+    void namesTheAclsThatAnEditAttachesAndDetaches() {
+        var plan = (StepPlan) network("ovn0", Map.of("security.acls", "empty"));
+
+        assertThat(PlanCase.ENGLISH.text(plan.subtitle()))
+                .startsWith(
+                        "This attaches the network ACL empty. This detaches the network ACL a.");
     }
 
     /// The forward leads to 10.99.0.2, and `db` is the only running instance on its bridge.

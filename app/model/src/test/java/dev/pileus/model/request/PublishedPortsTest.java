@@ -324,6 +324,21 @@ class PublishedPortsTest {
                                                 "192.0.2.130:8081", "192.0.2.131:80", "may stop"));
     }
 
+    @Test
+    void anAclEditNamesThePortOfAStoppedInstance() throws Exception {
+        changeWeb(web -> {
+            web.put("status", "Stopped").put("status_code", 102);
+            web.withObject("/expanded_devices/eth0").put("ipv4.address", "198.51.100.2");
+            web.withObject("devices").set("eth0", web.at("/expanded_devices/eth0"));
+        });
+
+        assertThat(blockedIfOnlyAllowing("80")).isEmpty();
+        assertThat(blockedIfOnlyAllowing("443"))
+                .singleElement()
+                .asString()
+                .startsWith("NOTE 192.0.2.130:8080 will not answer once its instance runs");
+    }
+
     private List<String> blockedIfOnlyAllowing(String port) throws Exception {
         var rule = AclRule.parse("action=allow protocol=tcp destination_port=" + port);
         var update = new NetworkAcl.Update("", List.of(rule), List.of(), Map.of());
@@ -331,7 +346,7 @@ class PublishedPortsTest {
         try (var script = script();
                 var client = script.client()) {
             return Briefings.effects(plan(edit), image(client)).stream()
-                    .filter(line -> line.contains("answering"))
+                    .filter(line -> line.contains("answer"))
                     .toList();
         }
     }

@@ -1,12 +1,16 @@
 package dev.pileus.model.internal.edits;
 
 import dev.pileus.api.Instance;
+import dev.pileus.base.internal.CommaList;
 import dev.pileus.model.internal.resource.Attachable;
 import dev.pileus.model.internal.resource.FieldChange;
 import dev.pileus.model.internal.resource.ResourceKinds;
+import dev.pileus.model.internal.resource.SharedConfig.Section;
 import dev.pileus.model.internal.resource.SharedKind.Impact;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
+import dev.pileus.model.text.Phrase;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -29,6 +33,33 @@ record AttachmentEffects(List<FieldChange> changes, ClusterImage image) {
     /// Returns the kinds of which the edit attaches or detaches a resource.
     List<Attachable> concerned() {
         return kinds().filter(kind -> changes.stream().anyMatch(kind::isConcernedBy)).toList();
+    }
+
+    /// Returns a sentence for each resource that the changes attach or detach.
+    static List<Phrase> describe(List<FieldChange> changes) {
+        var sentences = new LinkedHashSet<Phrase>();
+        for (var kind : ResourceKinds.COLLECTIONS) {
+            if (kind instanceof Attachable attachable) {
+                var noun = "history.noun." + kind.eventNoun();
+                for (var change : changes) {
+                    added(change, attachable.key())
+                            .map(name -> Phrase.of("config.shared.attaches", Phrase.of(noun, name)))
+                            .forEach(sentences::add);
+                    added(change.reversed(), attachable.key())
+                            .map(name -> Phrase.of("config.shared.detaches", Phrase.of(noun, name)))
+                            .forEach(sentences::add);
+                }
+            }
+        }
+        return List.copyOf(sentences);
+    }
+
+    /// Returns the names that a list gains, which is a configuration key or the key of a device.
+    private static Stream<String> added(FieldChange change, String key) {
+        var entry = change.is(Section.CONFIG) && change.field().key().equals(key) ? "" : key;
+        var before = CommaList.items(change.before().getOrDefault(entry, ""));
+        return CommaList.items(change.after().getOrDefault(entry, "")).stream()
+                .filter(name -> !before.contains(name));
     }
 
     private Stream<Attachable> kinds() {

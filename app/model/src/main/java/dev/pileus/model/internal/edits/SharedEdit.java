@@ -37,6 +37,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -227,9 +228,12 @@ public record SharedEdit(
 
     @Override
     public Phrase subtitle() {
-        return subject() instanceof Entity.Instance
-                ? Phrase.of("forms.plan.subtitle")
-                : Phrase.of("config.shared.subtitle", users.size());
+        var sentences = new ArrayList<>(AttachmentEffects.describe(write.changes()));
+        sentences.add(
+                subject() instanceof Entity.Instance
+                        ? Phrase.of("forms.plan.subtitle")
+                        : Phrase.of("config.shared.subtitle", users.size()));
+        return sentences.size() == 1 ? sentences.getFirst() : new Phrase.Joined(" ", sentences);
     }
 
     @Override
@@ -300,7 +304,7 @@ public record SharedEdit(
                 .anyMatch(change -> !change.is(SharedConfig.Section.DESCRIPTION));
     }
 
-    /// Returns an effect for each disrupted instance that is not known to be stopped.
+    /// Returns an effect for each disrupted instance, which is a mere note for a stopped one.
     public List<Effect> disruptions(ClusterImage image) {
         var effects = new ArrayList<Effect>();
         for (var entry : disrupted().entrySet()) {
@@ -310,13 +314,22 @@ public record SharedEdit(
                             .flatMap(key -> image.instance(key).stream())
                             .filter(instance -> instance.statusCode() != StatusCode.STOPPED)
                             .map(InstanceKey::of)
-                            .toList();
+                            .collect(Collectors.toCollection(LinkedHashSet::new));
             // The caution also counts stopped instances, and saved plans hold it in that form.
-            var reason = caution(entry.getKey(), running).headline();
+            var reason = caution(entry.getKey(), List.copyOf(running)).headline();
             running.stream()
                     .map(instance -> effect(entry.getKey().harm(), Affected.of(instance)))
                     .map(effect -> effect.because(reason).withGrounds(List.of(caution)))
                     .forEach(effects::add);
+            if (!running.isEmpty()) {
+                // The effects fold the caution, which alone would name the stopped instances.
+                entry.getValue().stream()
+                        .filter(instance -> !running.contains(instance))
+                        .map(Affected::of)
+                        .map(subject -> Effect.of(Effect.Kind.NOTE, subject, "effect.onStart"))
+                        .map(effect -> effect.withGrounds(List.of(caution)))
+                        .forEach(effects::add);
+            }
         }
         return effects;
     }

@@ -100,10 +100,10 @@ public final class EffectTexts {
             }
             named.add(kind);
             var counts =
-                    grouped(alike, effect -> effect.subject().type()).stream()
-                            .map(EffectTexts::count)
-                            .reduce((first, second) -> Phrase.of("effect.and", first, second))
-                            .orElseThrow();
+                    enumerated(
+                            grouped(alike, effect -> effect.subject().type()).stream()
+                                    .map(EffectTexts::count)
+                                    .toList());
             var sentence = Phrase.of(headlineKey(alike.getFirst()), counts, subjects(alike).size());
             sentences.add(new Phrase.Told(new Capitalized(sentence)));
             red += alike.getFirst().tone() == Tone.DANGER ? 1 : 0;
@@ -114,6 +114,14 @@ public final class EffectTexts {
             sentences.add(Phrase.of("effect.warnings", warnings.size()));
         }
         return sentences.isEmpty() ? NONE : new Phrase.Joined(" ", sentences);
+    }
+
+    /// Returns a text such as "a, b and c".
+    private static Phrase enumerated(List<Phrase> items) {
+        return items.subList(0, items.size() - 1).stream()
+                .reduce((first, second) -> Phrase.of("effect.list", first, second))
+                .map(others -> Phrase.of("effect.and", others, items.getLast()))
+                .orElse(items.getLast());
     }
 
     /// A sentence that may begin with a noun, such as "the database", instead of a number.

@@ -11,6 +11,7 @@ import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Subject;
 import dev.pileus.model.text.Phrase;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,7 +70,28 @@ public record BlockedPorts(
         return blocks.stream()
                 .findFirst()
                 .map(block -> Phrase.of("networks.plan.blocked", String.join(", ", block.acls())))
-                .map(why -> route.outage().certainIf(certain).because(why));
+                .map(why -> route.outage().certainIf(certain).because(why))
+                .or(() -> blockedOnStart(route, book));
+    }
+
+    /// Returns a note if the port leads only to stopped instances that the edit closes it for.
+    private Optional<Effect> blockedOnStart(PortRoute route, AddressBook book) {
+        var member = route.owner().member();
+        var denials = new ArrayList<PortAccess>();
+        for (var target : route.targets()) {
+            book.holder(target.address(), member)
+                    .filter(nic -> AddressBook.isOn(nic, member) && !nic.instance().isUp())
+                    .flatMap(nic -> newDenial(route, target, nic))
+                    .filter(access -> access.level() != Level.PARTLY)
+                    .ifPresent(denials::add);
+        }
+        return denials.stream()
+                .findFirst()
+                .filter(_ -> denials.size() == route.targets().size())
+                .map(access -> Phrase.of("networks.plan.blocked", String.join(", ", access.acls())))
+                .map(
+                        Effect.of(Effect.Kind.NOTE, route.affected(), "effect.blockedOnStart")
+                                ::because);
     }
 
     private Optional<Block> block(PortRoute route, PortRoute.Target target, AddressBook book) {

@@ -87,7 +87,11 @@ public record PortRoute(NetworkItem.Id owner, String protocol, String ports, Lis
     }
 
     Effect outage() {
-        return Effect.of(Effect.Kind.DOWN, Affected.Type.PORT.named(address()), "effect.silent");
+        return Effect.of(Effect.Kind.DOWN, affected(), "effect.silent");
+    }
+
+    Affected affected() {
+        return Affected.Type.PORT.named(address());
     }
 
     /// Returns whether the ACLs let connections reach a target; see [PortAccess#of].
