@@ -219,6 +219,14 @@ record CardContent(
         return isSilent() && presence.tone() == Tone.DANGER;
     }
 
+    /// Returns whether requests to the member fail before the cluster counts it as offline, and no
+    /// rolling maintenance expects that.
+    boolean isFailing() {
+        return presence.reachability().hasFailed()
+                && !isSilent()
+                && presence.tone() == Tone.CAUTION;
+    }
+
     /// Returns whether the member is listed as database leader but may have lost that role, because
     /// it does not answer or the member list is not current.
     boolean isDoubtfulLeader() {

@@ -71,7 +71,7 @@ record MapLayout(
         /// Counts the lane's members that do not answer, including those in maintenance.
         long silent() {
             return Stream.concat(cards.stream(), resting.stream())
-                    .filter(CardContent::isMissing)
+                    .filter(card -> card.isMissing() || card.isFailing())
                     .count();
         }
 

@@ -10,6 +10,8 @@ import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
 import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.store.Reachability;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,6 +68,17 @@ class CardContentTest {
 
         assertThat(card(member.formatted("")).message()).isEqualTo("Fully operational");
         assertThat(card(member.formatted("\"user.pileus.left_out\":\"m1\"")).message()).isEmpty();
+    }
+
+    @Test
+    void countsAMemberAsFailingBeforeItIsListedAsOffline() {
+        var member = Scene.of(Software.INCUS_NEWEST, "m1").image().members().getFirst();
+
+        assertThat(CardContent.of(member, List.of()).isFailing()).isFalse();
+        assertThat(
+                        CardContent.of(member.with(Reachability.failing(Instant.EPOCH)), List.of())
+                                .isFailing())
+                .isTrue();
     }
 
     @Test
