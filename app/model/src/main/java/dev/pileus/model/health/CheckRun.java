@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -187,7 +188,7 @@ final class CheckRun {
                         : survey.member(member).isPresent()
                                 ? "health.gap.untold"
                                 : "health.gap.unasked";
-        missed.computeIfAbsent(reason, _ -> new LinkedHashSet<>())
+        missed.computeIfAbsent(reason, _ -> new TreeSet<>())
                 .add(member.isEmpty() ? image.server().environment().serverName() : member);
     }
 
