@@ -58,7 +58,7 @@ class ActivityIT {
     void claimsNoBeginningForAnOutageThatPrecedesTheConnection() {
         var feed = new ActivityFeed(console.activity(), console.cluster());
         var found = loss(1, SampleCluster.SILENT_SINCE);
-        var since = "could not be read when it was opened at 15:41 (the server does not answer).";
+        var since = "could not be read when it was opened at 15:41 (the server did not answer).";
 
         Desktop.act(() -> feed.showHistory(List.of(found)));
         console.awaitSaid(since);

@@ -30,7 +30,7 @@ class UnreadResultTest {
         var reason = finding(new Failure.NoAnswer()).detail();
 
         assertThat(ENGLISH.text(reason))
-                .isEqualTo("The result could not be read: the server does not answer");
+                .isEqualTo("The result could not be read: the server did not answer");
         assertThat(JAPANESE.text(reason)).doesNotContainPattern("[a-z]");
     }
 
