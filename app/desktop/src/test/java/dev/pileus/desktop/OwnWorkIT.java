@@ -186,6 +186,9 @@ class OwnWorkIT {
                         window.console().current().orElseThrow().context().shell().activityOpen());
         assertThat(FxThread.<Boolean>ask(open::get)).isTrue();
         Desktop.act(() -> open.set(false));
+        window.click("#nav-map");
+        window.awaitSaid("Do not start the lost members");
+        window.photograph("own-work-repair-running");
         cluster.launchDaemon("m1");
         window.awaitNotice("The database works again");
     }

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import javafx.beans.value.ObservableValue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -227,6 +228,11 @@ public final class PlanService {
     /// in it.
     public boolean isChanging(Subject subject) {
         return running.concerns(subject);
+    }
+
+    /// Returns whether a change of this type is running.
+    public ObservableValue<Boolean> runs(Class<? extends PlannedChange> type) {
+        return running.includes(type);
     }
 
     /// Returns the changes that are running, oldest first.

@@ -2,17 +2,20 @@ package dev.pileus.desktop.plan;
 
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.store.Subject;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import javafx.beans.binding.Bindings;
+import javafx.beans.value.ObservableValue;
+import javafx.collections.FXCollections;
+import javafx.collections.ObservableList;
 
 /// The changes that are running, oldest first. Several may have the same subject, such as an
 /// evacuation and an edit of one member. FX thread only.
 final class RunningPlans {
-    private final List<RunningPlan> entries = new ArrayList<>();
+    private final ObservableList<RunningPlan> entries = FXCollections.observableArrayList();
     private final Map<Subject, PlanRun> latest = new HashMap<>();
     private int started;
 
@@ -38,6 +41,11 @@ final class RunningPlans {
 
     List<PlannedChange> changes() {
         return entries.stream().map(entry -> entry.run().original()).toList();
+    }
+
+    ObservableValue<Boolean> includes(Class<? extends PlannedChange> type) {
+        return Bindings.createBooleanBinding(
+                () -> changes().stream().anyMatch(type::isInstance), entries);
     }
 
     /// Returns how many changes have been started so far.

@@ -12,6 +12,7 @@ import dev.pileus.model.connections.OpeningTexts;
 import dev.pileus.model.internal.diagnosis.repair.WayOut;
 import dev.pileus.model.store.Link;
 import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
 import java.util.function.Consumer;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Insets;
@@ -21,9 +22,14 @@ import javafx.scene.layout.VBox;
 
 /// The banner on the map during an outage: the summary, and the recommended way out.
 ///
+/// @param repairing whether a repair is running, which the advice to start members would ruin
 /// @param take shows the plan of a way out
 record OutageBanner(
-        Shell shell, ShownCluster cluster, ObservableValue<State> state, Consumer<WayOut> take)
+        Shell shell,
+        ShownCluster cluster,
+        ObservableValue<State> state,
+        ObservableValue<Boolean> repairing,
+        Consumer<WayOut> take)
         implements Content {
     @Override
     public Node open(Messages messages, Lifetime lifetime) {
@@ -49,18 +55,29 @@ record OutageBanner(
         banner.setMinHeight(Region.USE_PREF_SIZE);
         VBox.setMargin(banner, new Insets(0, 0, 10, 0));
         lifetime.follow(cluster.outageShown(), shown -> Widgets.show(banner, shown));
-        lifetime.follow(
-                state,
-                now -> {
-                    var way = now.recommended();
+        Runnable show =
+                () -> {
+                    var now = state.getValue();
+                    boolean repairs = repairing.getValue();
+                    var way = now.recommended().filter(_ -> !repairs);
                     ToneStyle.paint(banner, now.summary().tone());
-                    headline.setText(messages.text(now.summary().headline()));
-                    detail.setText(detail(now, messages));
+                    headline.setText(
+                            messages.text(
+                                    repairs
+                                            ? Phrase.of("outage.repairing")
+                                            : now.summary().headline()));
+                    detail.setText(
+                            repairs
+                                    ? messages.text("outage.repairing.detail")
+                                    : detail(now, messages));
+                    Widgets.show(others, !repairs);
                     main.setText(way.map(WayOut::title).map(messages::text).orElse(""));
                     Widgets.show(main, way.isPresent());
                     others.setText(
                             messages.text(way.isPresent() ? "outage.others" : "outage.causes"));
-                });
+                };
+        lifetime.follow(state, _ -> show.run());
+        lifetime.follow(repairing, _ -> show.run());
         return banner;
     }
 

@@ -14,6 +14,7 @@ import dev.pileus.model.internal.outage.OutageMap;
 import dev.pileus.model.internal.outage.RecordedMap;
 import dev.pileus.model.internal.state.OutageFacts;
 import dev.pileus.model.plan.Quorum;
+import dev.pileus.model.repair.DatabaseRepair;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.UnreadPart;
 import dev.pileus.model.store.internal.ObservationSink;
@@ -69,7 +70,11 @@ public final class OutageWiring {
         actions = new DiagnosisActions(context, session, map.outage());
         map.showAbove(
                 new OutageBanner(
-                        context.shell(), context.cluster(), session.state(), actions::take));
+                        context.shell(),
+                        context.cluster(),
+                        session.state(),
+                        context.plans().runs(DatabaseRepair.class),
+                        actions::take));
     }
 
     /// Registers the actions that diagnose on request.
