@@ -193,6 +193,8 @@ final class LoadWatch {
             if (failure.trouble() instanceof Trouble.Refused(_, var text)
                     && UpgradeWait.isRefusal(text)) {
                 book.refusedWhileWaiting(name, began);
+            } else if (failure.trouble() instanceof Trouble.Refused) {
+                book.failedBehindServer(name, began);
             } else {
                 book.failed(name, began);
             }

@@ -23,6 +23,10 @@ final class MemberEvidence {
     /// Whether the cluster has listed the member as Offline since its last answer.
     private boolean wasOffline;
 
+    /// Whether a server has reported a failure to reach the member since its last answer. Unlike a
+    /// timeout, that cannot be a fault of the console's own network.
+    private boolean failureRelayed;
+
     private Optional<Reachability> direct = Optional.empty();
 
     /// Records the member's entry in a member list.
@@ -51,6 +55,7 @@ final class MemberEvidence {
         if (status != MemberStatus.OFFLINE) {
             answered = at;
             failingSince = null;
+            failureRelayed = false;
             wasOffline = false;
         }
     }
@@ -60,6 +65,12 @@ final class MemberEvidence {
         if (failingSince == null) {
             failingSince = at;
         }
+    }
+
+    /// Records that the forwarding server has answered that it cannot reach the member.
+    void failedBehindServer(Instant at) {
+        failed(at);
+        failureRelayed = true;
     }
 
     /// Records that the member has refused a forwarded request because it waits for an upgrade.
@@ -117,9 +128,14 @@ final class MemberEvidence {
     /// Returns the reachability while the member list is outdated, so that its statuses prove
     /// nothing.
     Reachability outdated() {
-        return direct.orElseGet(() ->
-                wasOffline
-                        ? Reachability.silent(Probe.HEARTBEAT, Optional.ofNullable(failingSince))
-                        : Reachability.UNPROBED);
+        if (direct.isPresent()) {
+            return direct.get();
+        }
+        if (wasOffline) {
+            return Reachability.silent(Probe.HEARTBEAT, Optional.ofNullable(failingSince));
+        }
+        return failureRelayed && failingSince != null
+                ? Reachability.failing(failingSince)
+                : Reachability.UNPROBED;
     }
 }

@@ -143,6 +143,16 @@ final class MemberObservations {
                 });
     }
 
+    /// Records that the forwarding server has answered that it cannot reach a member.
+    synchronized void failedBehindServer(String name, Instant at) {
+        update(
+                name,
+                page -> {
+                    page.load = null;
+                    page.evidence.failedBehindServer(at);
+                });
+    }
+
     /// Records that a member has refused a request because it waits for an upgrade.
     synchronized void refusedWhileWaiting(String name, Instant at) {
         update(

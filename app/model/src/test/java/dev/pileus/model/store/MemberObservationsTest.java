@@ -24,9 +24,9 @@ class MemberObservationsTest {
                             Map.of("server_name", "m2", "roles", List.of("database-leader")),
                             ClusterMember.class);
 
-    /// Each event takes five seconds: a status is a member list, `ok`, `fail` and `waits` are
-    /// forwarded requests, `up` and `down` direct connections, `lost` a list that could not be
-    /// read, and `elected` the first list of a new leader, with all members Online.
+    /// Each event takes five seconds: a status is a member list, `ok`, `fail`, `refused` and
+    /// `waits` are forwarded requests, `up` and `down` direct connections, `lost` a list that could
+    /// not be read, and `elected` the first list of a new leader, with all members Online.
     @ParameterizedTest
     @CsvSource({
         "Online, ANSWERS, HEARTBEAT",
@@ -52,6 +52,10 @@ class MemberObservationsTest {
         "Offline elected ok, ANSWERS, HEARTBEAT",
         "Online ok ok ok, UNKNOWN, NONE",
         "Online lost, UNKNOWN, NONE",
+        "Online fail lost, UNKNOWN, NONE",
+        "Online refused fail lost, UNKNOWN, REQUEST",
+        "Online refused ok lost, UNKNOWN, NONE",
+        "Online refused lost up, ANSWERS, DIRECT",
         "Offline lost, SILENT, HEARTBEAT",
         "Online lost up, ANSWERS, DIRECT",
         "Online lost down, SILENT, DIRECT",
@@ -67,6 +71,7 @@ class MemberObservationsTest {
                 case "ok" -> book.answered("m1", now);
                 case "waits" -> book.refusedWhileWaiting("m1", now);
                 case "fail" -> book.failed("m1", now);
+                case "refused" -> book.failedBehindServer("m1", now);
                 case "up", "down" -> book.connected("m1", event.equals("up"), now);
                 case "elected" -> book.seen(List.of(member("Online"), LEADER), now);
                 case "lost" -> book.outdate();
