@@ -8,6 +8,7 @@ import dev.pileus.desktop.shell.View;
 import dev.pileus.model.internal.network.BridgeFault;
 import dev.pileus.model.internal.network.NetworkSurvey;
 import dev.pileus.model.internal.resource.ResourceKinds;
+import dev.pileus.model.internal.status.MemberStanding;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
@@ -17,6 +18,8 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 
 /// Shows managed networks.
 final class NetworkResourceView extends ResourceView<Network> {
+    private static final int NAMED = 2;
+
     NetworkResourceView() {
         super(ResourceKinds.NETWORK, View.Place.NETWORKS, MaterialDesignL.LAN);
     }
@@ -25,9 +28,20 @@ final class NetworkResourceView extends ResourceView<Network> {
     record Row(Network network, Tone tone, Phrase status) {
         static Row of(Network network, ClusterImage cluster) {
             var status = network.status();
+            var listed = new Row(network, States.defined(status), States.definition(status));
             return BridgeFault.of(network, cluster)
                     .map(fault -> new Row(network, Tone.DANGER, fault.status()))
-                    .orElse(new Row(network, States.defined(status), States.definition(status)));
+                    .orElseGet(() -> listed.doubted(cluster));
+        }
+
+        /// Takes the green from a bridge whose state is unknown on a member that does not answer.
+        private Row doubted(ClusterImage cluster) {
+            if (tone != Tone.OK || !network.type().equals("bridge")) {
+                return this;
+            }
+            var silent = MemberStanding.missing(cluster);
+            var unknown = Phrase.of("networks.bridge.unknown", Phrase.firstOf(silent, NAMED, ", "));
+            return silent.isEmpty() ? this : new Row(network, Tone.NEUTRAL, unknown);
         }
 
         String config(String key) {

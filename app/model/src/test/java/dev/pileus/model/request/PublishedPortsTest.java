@@ -332,6 +332,9 @@ class PublishedPortsTest {
             web.withObject("devices").set("eth0", web.at("/expanded_devices/eth0"));
         });
 
+        assertThat(mark(WEB)).isEqualTo("CAUTION web is not running");
+        assertThat(mark(WEB + " target_port=22"))
+                .isEqualTo("CAUTION web is not running. No rule of ACL a allows it");
         assertThat(blockedIfOnlyAllowing("80")).isEmpty();
         assertThat(blockedIfOnlyAllowing("443"))
                 .singleElement()

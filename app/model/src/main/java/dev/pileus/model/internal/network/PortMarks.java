@@ -115,12 +115,12 @@ public final class PortMarks {
         if (silence.isPresent()) {
             return unknown(silence.get());
         }
+        var access = access(route, target, nic);
         if (!instance.isRunning()) {
             return instance.isUp() || instance.statusCode() == StatusCode.STOPPED
-                    ? Remark.caution("networks.mark.stopped", nic.title())
+                    ? stopped(nic, access)
                     : unknown(Phrase.of("networks.doubt.guest", nic.title()));
         }
-        var access = access(route, target, nic);
         return access.tone() == Tone.CAUTION
                 ? access
                 : delivery(route, target, nic)
@@ -134,6 +134,13 @@ public final class PortMarks {
                                                                 : "networks.mark.running"),
                                                 access.headline())
                                         : access);
+    }
+
+    /// Also names an ACL that blocks the port, since a start would then not open it.
+    private static Remark stopped(AttachedNic nic, Remark access) {
+        return access.tone() == Tone.CAUTION
+                ? Remark.caution("networks.mark.stoppedAndBlocked", nic.title(), access.headline())
+                : Remark.caution("networks.mark.stopped", nic.title());
     }
 
     /// Returns a mark that says that no instance has an address, unless one may have it unseen.

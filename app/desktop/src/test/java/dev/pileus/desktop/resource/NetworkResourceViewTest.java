@@ -1,0 +1,51 @@
+package dev.pileus.desktop.resource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.api.Network;
+import dev.pileus.model.internal.state.Availability;
+import dev.pileus.model.internal.state.Observations;
+import dev.pileus.model.plan.Guest;
+import dev.pileus.model.plan.Scene;
+import dev.pileus.model.plan.Software;
+import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.text.Tone;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class NetworkResourceViewTest {
+    private final Scene scene =
+            Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3").network("lan", "bridge");
+
+    @Test
+    void aBridgeIsRedWhereItIsMissingForARunningInstance() {
+        assertThat(tone(withoutBridgeOnM2())).isEqualTo(Tone.OK);
+
+        scene.add(Guest.running("web").on("m2").device("eth0", "type=nic", "network=lan"));
+
+        assertThat(tone(scene.image())).isEqualTo(Tone.OK);
+        assertThat(tone(withoutBridgeOnM2())).isEqualTo(Tone.DANGER);
+    }
+
+    @Test
+    void aBridgeIsNotGreenWhileAMemberIsSilent() {
+        scene.silent("m2");
+
+        assertThat(tone(withoutBridgeOnM2())).isEqualTo(Tone.NEUTRAL);
+    }
+
+    private ClusterImage withoutBridgeOnM2() {
+        var item = new Availability.Item("m2", Availability.Kind.INTERFACE, "", "lan");
+        return Observations.add(
+                scene.image(), new Availability(Map.of(item, Availability.State.MISSING)));
+    }
+
+    private static Tone tone(ClusterImage image) {
+        var network =
+                new Network(
+                        Map.of(), "", "lan", "bridge", List.of(), true, "Created", List.of(),
+                        "default");
+        return NetworkResourceView.Row.of(network, image).tone();
+    }
+}
