@@ -232,7 +232,7 @@ public final class States {
                             .sentences());
         }
         if (OfflineLeader.is(member)) {
-            return Optional.of(DoubtTexts.of(new Doubt.StalledHeartbeats(member.name())));
+            return Optional.of(Phrase.of("status.silent.leader", member.name()));
         }
         if (!member.isSilent()) {
             return Doubt.about(member)
