@@ -8,7 +8,6 @@ import dev.pileus.desktop.shell.View;
 import dev.pileus.model.internal.network.BridgeFault;
 import dev.pileus.model.internal.network.NetworkSurvey;
 import dev.pileus.model.internal.resource.ResourceKinds;
-import dev.pileus.model.internal.status.MemberStanding;
 import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
@@ -39,7 +38,7 @@ final class NetworkResourceView extends ResourceView<Network> {
             if (tone != Tone.OK || !network.type().equals("bridge")) {
                 return this;
             }
-            var silent = MemberStanding.missing(cluster);
+            var silent = States.silent(cluster).stream().sorted().toList();
             var unknown = Phrase.of("networks.bridge.unknown", Phrase.firstOf(silent, NAMED, ", "));
             return silent.isEmpty() ? this : new Row(network, Tone.NEUTRAL, unknown);
         }

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Network;
 import dev.pileus.model.internal.state.Availability;
+import dev.pileus.model.internal.state.HiddenOutages;
 import dev.pileus.model.internal.state.Observations;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
 import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.store.Reachability;
 import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.Map;
@@ -20,25 +22,28 @@ class NetworkResourceViewTest {
 
     @Test
     void aBridgeIsRedWhereItIsMissingForARunningInstance() {
-        assertThat(tone(withoutBridgeOnM2())).isEqualTo(Tone.OK);
+        assertThat(tone(withoutBridgeOnM2(scene.image()))).isEqualTo(Tone.OK);
 
         scene.add(Guest.running("web").on("m2").device("eth0", "type=nic", "network=lan"));
 
         assertThat(tone(scene.image())).isEqualTo(Tone.OK);
-        assertThat(tone(withoutBridgeOnM2())).isEqualTo(Tone.DANGER);
+        assertThat(tone(withoutBridgeOnM2(scene.image()))).isEqualTo(Tone.DANGER);
+        var outdated =
+                HiddenOutages.withMembers(
+                        scene.image(), member -> member.with(Reachability.UNPROBED));
+        assertThat(tone(withoutBridgeOnM2(outdated))).isEqualTo(Tone.DANGER);
     }
 
     @Test
     void aBridgeIsNotGreenWhileAMemberIsSilent() {
         scene.silent("m2");
 
-        assertThat(tone(withoutBridgeOnM2())).isEqualTo(Tone.NEUTRAL);
+        assertThat(tone(withoutBridgeOnM2(scene.image()))).isEqualTo(Tone.NEUTRAL);
     }
 
-    private ClusterImage withoutBridgeOnM2() {
+    private static ClusterImage withoutBridgeOnM2(ClusterImage image) {
         var item = new Availability.Item("m2", Availability.Kind.INTERFACE, "", "lan");
-        return Observations.add(
-                scene.image(), new Availability(Map.of(item, Availability.State.MISSING)));
+        return Observations.add(image, new Availability(Map.of(item, Availability.State.MISSING)));
     }
 
     private static Tone tone(ClusterImage image) {

@@ -1,13 +1,17 @@
 package dev.pileus.model.internal.network;
 
+import dev.pileus.api.Instance;
 import dev.pileus.api.Network;
 import dev.pileus.api.Project;
 import dev.pileus.model.internal.network.acl.AttachedNic;
 import dev.pileus.model.internal.state.Availability;
+import dev.pileus.model.status.States;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// A managed bridge that is deleted or down on members whose running instances use it. Servers
 /// raise no warning for that, and go on listing the network as `Created`.
@@ -23,12 +27,11 @@ public record BridgeFault(boolean deleted, List<String> members) {
 
     /// Returns the fault that the latest observation has found, if any.
     public static Optional<BridgeFault> of(Network network, ClusterImage image) {
-        var members =
-                Availability.lacking(image, network.name())
-                        .filter(_ -> network.project().equals(Project.DEFAULT))
-                        .filter(member -> isInUse(network, member, image))
-                        .sorted()
-                        .toList();
+        var lacking = Availability.lacking(image, network.name()).sorted().toList();
+        if (lacking.isEmpty() || !network.project().equals(Project.DEFAULT)) {
+            return Optional.empty();
+        }
+        var members = lacking.stream().filter(usedOn(network, image)::contains).toList();
         boolean deleted =
                 members.stream()
                         .map(member -> Availability.ofInterface(image, member, network.name()))
@@ -38,14 +41,17 @@ public record BridgeFault(boolean deleted, List<String> members) {
                 : Optional.of(new BridgeFault(deleted, members));
     }
 
-    /// An evacuation or a shutdown takes the bridges down on purpose, and a reading may outlast it.
-    private static boolean isInUse(Network network, String member, ClusterImage image) {
-        boolean silent = image.member(member).filter(host -> !host.answers()).isPresent();
-        return !silent
-                && !image.isInMaintenance(member)
-                && AttachedNic.on(network, image).stream()
-                        .map(AttachedNic::instance)
-                        .anyMatch(user -> user.isUp() && user.location().equals(member));
+    /// Returns the members that need the bridge. An evacuation or a shutdown takes it down on
+    /// purpose, and a reading may outlast that.
+    private static Set<String> usedOn(Network network, ClusterImage image) {
+        var silent = States.silent(image);
+        return AttachedNic.on(network, image).stream()
+                .map(AttachedNic::instance)
+                .filter(Instance::isUp)
+                .map(Instance::location)
+                .distinct()
+                .filter(member -> !silent.contains(member) && !image.isInMaintenance(member))
+                .collect(Collectors.toSet());
     }
 
     /// Returns a state such as "Missing on m2".
