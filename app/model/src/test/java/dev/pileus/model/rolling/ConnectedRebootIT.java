@@ -3,11 +3,13 @@ package dev.pileus.model.rolling;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Product;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.actions.MaintenanceRun;
 import dev.pileus.model.actions.PlanResult;
 import dev.pileus.model.health.HealthChecks;
+import dev.pileus.model.internal.maintenance.LeaderHeartbeat;
 import dev.pileus.model.plan.RestoreMode;
 import dev.pileus.model.plan.RestorePlan;
 import dev.pileus.model.rolling.RollingRequest.Job;
@@ -112,6 +114,23 @@ class ConnectedRebootIT {
             cluster.startDaemon("m1");
             assertThat(restore(server, plan).ending()).isEqualTo(new PlanResult.Ending.Done());
             assertThat(instances(cluster)).isEqualTo("idle,STOPPED,m1\nweb,RUNNING,m1");
+        }
+    }
+
+    /// The warnings are deleted, since a new leader does not always see a heartbeat fail.
+    @Test
+    @RealIncus
+    void doubtsTheHeartbeatOfADaemonThatHasJustStarted(@OwnCluster IncusCluster cluster) {
+        try (var server = Peers.overSocket(cluster, "m1")) {
+            await().atMost(LONG).until(() -> !LeaderHeartbeat.read(server, "m1").doubtful());
+            cluster.stopDaemon("m1");
+            cluster.startDaemon("m1");
+            server.warnings().list().forEach(one -> server.warnings().delete(one.uuid()));
+
+            assertThat(LeaderHeartbeat.read(server, "m1").doubtful()).isTrue();
+            assertThat(LeaderHeartbeat.await(server, "m1")).isEmpty();
+            assertThat(server.members().get("m1").value().condition())
+                    .isEqualTo(MemberStatus.ONLINE);
         }
     }
 

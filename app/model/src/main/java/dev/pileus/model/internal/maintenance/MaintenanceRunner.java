@@ -91,9 +91,8 @@ public record MaintenanceRunner(
         }
         if (missed.isPresent()) {
             var refusal =
-                    new Failure.Refused(
-                            HttpURLConnection.HTTP_UNAVAILABLE, missed.get().lastMessage());
-            return new Ending.NotBegun("GET /1.0/warnings", missed.get().location(), refusal);
+                    new Failure.Refused(HttpURLConnection.HTTP_UNAVAILABLE, missed.get().message());
+            return new Ending.NotBegun(missed.get().request(), missed.get().leader(), refusal);
         }
         List<InstanceKey> running;
         try {

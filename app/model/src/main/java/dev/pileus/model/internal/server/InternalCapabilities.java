@@ -83,6 +83,11 @@ public record InternalCapabilities(Server server) {
         return server.product() == Product.INCUS;
     }
 
+    /// Returns whether a restore refuses a member that answers but has no current heartbeat.
+    public boolean restoresByHeartbeat() {
+        return server.product() != Product.PILEUS;
+    }
+
     /// Returns whether a daemon starts even if it cannot open a listener or mount its own volumes.
     public boolean startsDespiteMemberKeys() {
         return server.product() == Product.PILEUS;

@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LeaderHeartbeatTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
@@ -57,6 +59,26 @@ class LeaderHeartbeatTest {
         scene.status("Offline", "m1").status("Offline", "m2");
 
         assertThat(read().doubtful()).isTrue();
+    }
+
+    @Test
+    void aLeaderThatListsItselfAsOfflineRecordsNoHeartbeats() {
+        scene.status("Offline", "m1");
+
+        assertThat(read().missed()).map(LeaderHeartbeat.Miss::leader).hasValue("m1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "incus_uptime_seconds 3.518, true",
+        "lxd_uptime_seconds 21.9, true",
+        "incus_uptime_seconds 22.1, false",
+        "incus_uptime_seconds 1.2e+06, false",
+        "incus_warnings_total 0, false"
+    })
+    void doubtsADaemonThatHasJustStartedEvenWithoutAWarning(String line, boolean doubtful) {
+        assertThat(read().withUptimeIn("# HELP\n" + line + "\n# EOF\n").doubtful())
+                .isEqualTo(doubtful);
     }
 
     private void assertHeard(Warning warning) {
