@@ -135,32 +135,22 @@ final class MemberObservations {
 
     /// Records that a request has not reached a member.
     synchronized void failed(String name, Instant at) {
-        update(
-                name,
-                page -> {
-                    page.load = null;
-                    page.evidence.failed(at);
-                });
+        unserved(name, evidence -> evidence.failed(at));
     }
 
     /// Records that the forwarding server has answered that it cannot reach a member.
     synchronized void failedBehindServer(String name, Instant at) {
-        update(
-                name,
-                page -> {
-                    page.load = null;
-                    page.evidence.failedBehindServer(at);
-                });
+        unserved(name, evidence -> evidence.failedBehindServer(at));
     }
 
     /// Records that a member has refused a request because it waits for an upgrade.
     synchronized void refusedWhileWaiting(String name, Instant at) {
-        update(
-                name,
-                page -> {
-                    page.load = null;
-                    page.evidence.refusedWhileWaiting(at);
-                });
+        unserved(name, evidence -> evidence.refusedWhileWaiting(at));
+    }
+
+    private void unserved(String name, Consumer<MemberEvidence> note) {
+        unread(name);
+        update(name, page -> note.accept(page.evidence));
     }
 
     /// Clears a member's load after a failed read of it, without marking the member as unreachable.
