@@ -3,6 +3,7 @@ package dev.pileus.model.internal.briefing;
 import dev.pileus.model.access.ClientRevocation;
 import dev.pileus.model.access.TrustedClient;
 import dev.pileus.model.certificates.CertificateChange;
+import dev.pileus.model.internal.edits.EditDisruptions;
 import dev.pileus.model.internal.edits.SharedEdit;
 import dev.pileus.model.internal.effect.Affected;
 import dev.pileus.model.internal.effect.Effect;
@@ -99,7 +100,7 @@ final class ClusterEffects {
                     plan.subject(), kind.routesAfter(plan.subject(), changes, image), image);
         }
         var effects = new ArrayList<>(BlockedPorts.by(plan, image));
-        effects.addAll(plan.disruptions(image));
+        effects.addAll(new EditDisruptions(plan.users()).effects(image));
         if (plan.subject() instanceof Entity.Network network) {
             effects.addAll(BridgeOverlaps.ofEdit(network, changes, image));
         }

@@ -1,6 +1,5 @@
 package dev.pileus.model.internal.edits;
 
-import dev.pileus.api.StatusCode;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
@@ -10,8 +9,6 @@ import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.StepPlan;
-import dev.pileus.model.internal.effect.Affected;
-import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.resource.Editable;
 import dev.pileus.model.internal.resource.FieldChange;
 import dev.pileus.model.internal.resource.KindReview;
@@ -32,12 +29,10 @@ import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,7 +50,6 @@ public record SharedEdit(
         String commands)
         implements StepPlan {
     private static final Logger LOG = LoggerFactory.getLogger(SharedEdit.class);
-    private static final int NAMED = 6;
 
     public SharedEdit {
         users = List.copyOf(users);
@@ -304,67 +298,10 @@ public record SharedEdit(
                 .anyMatch(change -> !change.is(SharedConfig.Section.DESCRIPTION));
     }
 
-    /// Returns an effect for each disrupted instance, which is a mere note for a stopped one.
-    public List<Effect> disruptions(ClusterImage image) {
-        var effects = new ArrayList<Effect>();
-        for (var entry : disrupted().entrySet()) {
-            var caution = caution(entry.getKey(), entry.getValue());
-            var running =
-                    entry.getValue().stream()
-                            .flatMap(key -> image.instance(key).stream())
-                            .filter(instance -> instance.statusCode() != StatusCode.STOPPED)
-                            .map(InstanceKey::of)
-                            .collect(Collectors.toCollection(LinkedHashSet::new));
-            // The caution also counts stopped instances, and saved plans hold it in that form.
-            var reason = caution(entry.getKey(), List.copyOf(running)).headline();
-            running.stream()
-                    .map(instance -> effect(entry.getKey().harm(), Affected.of(instance)))
-                    .map(effect -> effect.because(reason).withGrounds(List.of(caution)))
-                    .forEach(effects::add);
-            if (!running.isEmpty()) {
-                // The effects fold the caution, which alone would name the stopped instances.
-                entry.getValue().stream()
-                        .filter(instance -> !running.contains(instance))
-                        .map(Affected::of)
-                        .map(subject -> Effect.of(Effect.Kind.NOTE, subject, "effect.onStart"))
-                        .map(effect -> effect.withGrounds(List.of(caution)))
-                        .forEach(effects::add);
-            }
-        }
-        return effects;
-    }
-
-    private static Effect effect(Impact.Harm harm, Affected instance) {
-        var effect =
-                harm == Impact.Harm.LIMITED
-                        ? Effect.of(Effect.Kind.LESS_TRAFFIC, instance, "effect.limited")
-                        : Effect.of(Effect.Kind.DOWN, instance, "effect.disrupted");
-        return effect.certainIf(harm == Impact.Harm.CUT_OFF);
-    }
-
-    private Map<Impact, List<InstanceKey>> disrupted() {
-        var disrupted = new LinkedHashMap<Impact, List<InstanceKey>>();
-        for (var user : users) {
-            for (var impact : user.impacts()) {
-                if (impact.disrupts()) {
-                    disrupted.computeIfAbsent(impact, _ -> new ArrayList<>()).add(user.instance());
-                }
-            }
-        }
-        return disrupted;
-    }
-
-    private static Remark caution(Impact impact, List<InstanceKey> instances) {
-        return new Remark(
-                Tone.CAUTION,
-                Phrase.of("config.shared.disrupts", instances.size(), impact.text()),
-                Phrase.firstOf(instances.stream().map(InstanceKey::title).toList(), NAMED, ", "));
-    }
-
     @Override
     public List<Remark> cautions() {
         var cautions = new ArrayList<>(review.cautions());
-        disrupted().forEach((impact, instances) -> cautions.add(caution(impact, instances)));
+        cautions.addAll(new EditDisruptions(users).cautions());
         if (!doubts.isEmpty() && isNoticed()) {
             cautions.add(
                     new Remark(
