@@ -170,6 +170,7 @@ final class OpenCluster implements AutoCloseable {
                         lifetime);
         cancelling.serve(activity);
         cancelling.offer(() -> shown.image().get().operations());
+        plans.reportTo(live.observations());
         joins.offer();
         new LoginActions(context, services.connector(), live::refresh).offer();
         new MarkActions(context, services).offer();

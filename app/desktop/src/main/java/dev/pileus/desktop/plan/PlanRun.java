@@ -108,6 +108,11 @@ final class PlanRun implements PlannedChange.Progress {
         }
     }
 
+    /// Returns whether this is the latest progress that the change has reported.
+    boolean isAt(Phrase progress) {
+        return latest.said().equals(progress);
+    }
+
     boolean isRunning() {
         return status.get().outcome().isEmpty();
     }

@@ -22,6 +22,7 @@ import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.planfile.PlanApplication;
 import dev.pileus.model.request.Plannable;
 import dev.pileus.model.store.Subject;
+import dev.pileus.model.store.internal.ObservationSink;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -44,6 +45,7 @@ public final class PlanService {
     private final Shell shell;
     private final ShownCluster cluster;
     private final PlanActivity activity;
+    private final HeldRestores heldRestores;
     private final Tasks tasks;
     private final ClusterConnection connection;
     private final WindowPlanning planning;
@@ -77,6 +79,7 @@ public final class PlanService {
         this.shell = shell;
         this.cluster = cluster;
         this.activity = new PlanActivity(activity, shell, cluster.image(), lifetime, work);
+        this.heldRestores = new HeldRestores(activity, lifetime);
         this.tasks = tasks;
         this.connection = sources.connection();
         this.planning = new WindowPlanning(shell, cluster, tasks, sources, lifetime);
@@ -112,6 +115,11 @@ public final class PlanService {
     public void propose(PlanApplication application, PlanFacts facts) {
         var request = Requests.of(application.saved().request());
         propose(request, List.of(planning.option(application, request, facts)));
+    }
+
+    /// Sets where the restores that wait for a heartbeat are reported.
+    public void reportTo(ObservationSink observations) {
+        heldRestores.reportTo(observations);
     }
 
     /// Sets what the dialog's Save button does.
@@ -285,6 +293,7 @@ public final class PlanService {
         var started = running.add(job.startedIn(cluster.image().get()), new PlanRun(change, done));
         notices.started(subject);
         activity.show(started);
+        heldRestores.follow(started);
         tasks.start(
                 "carry out a plan for " + subject.name(),
                 work,

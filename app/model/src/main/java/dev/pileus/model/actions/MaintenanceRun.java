@@ -30,7 +30,10 @@ public final class MaintenanceRun {
     public PlanResult carryOut(Plan plan) {
         var runner =
                 new MaintenanceRunner(
-                        ReleasedTasks.context(server), ReleasedForecasts.decode(plan), silence);
+                        ReleasedTasks.context(server),
+                        ReleasedForecasts.decode(plan),
+                        silence,
+                        _ -> {});
         var result = runner.run().result();
         var judged =
                 result.isDone() && result.instances().isEmpty()

@@ -7,6 +7,7 @@ import dev.pileus.model.internal.forecast.start.ReplicaStops;
 import dev.pileus.model.internal.forecast.start.StartRisk;
 import dev.pileus.model.internal.state.MemberOperations;
 import dev.pileus.model.internal.state.OwnWork;
+import dev.pileus.model.internal.state.WaitingRestores;
 import dev.pileus.model.plan.Quorum.QuorumForecast;
 import dev.pileus.model.plan.Quorum.QuorumForecast.Leadership;
 import dev.pileus.model.plan.SafeToReboot.Answer;
@@ -119,7 +120,7 @@ final class RebootReader {
     }
 
     private Aspect instances(MemberImage member) {
-        boolean underway = Underway.on(image, member);
+        boolean underway = Underway.on(image, member) || WaitingRestores.includes(image, name);
         var doubts =
                 Stream.of(
                                 Doubt.about(member).stream(),

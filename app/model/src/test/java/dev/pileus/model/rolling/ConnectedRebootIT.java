@@ -128,7 +128,7 @@ class ConnectedRebootIT {
             server.warnings().list().forEach(one -> server.warnings().delete(one.uuid()));
 
             assertThat(LeaderHeartbeat.read(server, "m1").doubtful()).isTrue();
-            assertThat(LeaderHeartbeat.await(server, "m1")).isEmpty();
+            assertThat(LeaderHeartbeat.await(server, "m1", () -> true)).isEmpty();
             assertThat(server.members().get("m1").value().condition())
                     .isEqualTo(MemberStatus.ONLINE);
         }

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 
 /// Whether the leader has recorded a current heartbeat of an evacuated member. Until it has, a
@@ -39,8 +40,9 @@ public record LeaderHeartbeat(Optional<Miss> missed, boolean doubtful, Duration 
 
     /// Waits until the leader has the heartbeat, for three periods at most.
     ///
+    /// @param goOn asked before each pause; false ends the wait
     /// @return the evidence if the heartbeat is still missing
-    public static Optional<Miss> await(ServerApi server, String member) {
+    public static Optional<Miss> await(ServerApi server, String member, BooleanSupplier goOn) {
         var first = read(server, member);
         if (first.missed.isEmpty() && !first.doubtful) {
             return Optional.empty();
@@ -49,7 +51,9 @@ public record LeaderHeartbeat(Optional<Miss> missed, boolean doubtful, Duration 
         return POLL.within(first.period.multipliedBy(3))
                 .poll(
                         () -> read(server, member),
-                        now -> now.missed.isEmpty() && (!now.doubtful || waited.passed()))
+                        now ->
+                                (now.missed.isEmpty() && (!now.doubtful || waited.passed()))
+                                        || !goOn.getAsBoolean())
                 .missed;
     }
 

@@ -12,6 +12,7 @@ import dev.pileus.model.internal.forecast.start.MaintenanceForecast;
 import dev.pileus.model.internal.power.InstanceStop;
 import dev.pileus.model.internal.state.OperationKind;
 import dev.pileus.model.internal.state.ShutdownLimit;
+import dev.pileus.model.internal.state.WaitingRestores;
 import dev.pileus.model.internal.steps.OperationEnd;
 import dev.pileus.model.internal.steps.OperationWatch;
 import dev.pileus.model.internal.steps.StepContext;
@@ -25,12 +26,19 @@ import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Sends the requests of an evacuation or a restore.
+///
+/// @param progress is told what the run does while the server shows no operation
 public record MaintenanceRunner(
-        StepContext context, MaintenanceForecast<?> forecast, Duration silence) {
+        StepContext context,
+        MaintenanceForecast<?> forecast,
+        Duration silence,
+        Consumer<Phrase> progress) {
     private static final Logger LOG = LoggerFactory.getLogger(MaintenanceRunner.class);
 
     /// How long all members may be unreachable before the wait for the operation is given up;
@@ -85,8 +93,8 @@ public record MaintenanceRunner(
     /// has stopped.
     private Ending restore(PlanStep step, String member) {
         var server = context.server();
-        var missed = LeaderHeartbeat.await(server, member);
-        if (Thread.currentThread().isInterrupted()) {
+        var missed = awaitHeartbeat(member);
+        if (Thread.currentThread().isInterrupted() || context.isStopped()) {
             return new Ending.NotBegun(step.request(), member, new Failure.Interrupted());
         }
         if (missed.isPresent()) {
@@ -105,6 +113,23 @@ public record MaintenanceRunner(
             DisplacedInstances.startAgain(server, running);
         }
         return ending;
+    }
+
+    private Optional<LeaderHeartbeat.Miss> awaitHeartbeat(String member) {
+        var waited = new AtomicBoolean();
+        var missed =
+                LeaderHeartbeat.await(
+                        context.server(),
+                        member,
+                        () -> {
+                            waited.set(true);
+                            progress.accept(WaitingRestores.PROGRESS);
+                            return !context.isStopped();
+                        });
+        if (waited.get()) {
+            progress.accept(Phrase.of("plan.running"));
+        }
+        return missed;
     }
 
     /// Runs one step. As in an evacuation, an ephemeral instance that does not shut down is stopped

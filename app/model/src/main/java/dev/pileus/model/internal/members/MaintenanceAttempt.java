@@ -13,11 +13,15 @@ import dev.pileus.model.text.Remark;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// The result of an evacuation or restore, with a headline that is translated throughout.
 record MaintenanceAttempt(PlanResult result, Remark headline) {
-    static MaintenanceAttempt run(StepContext context, MaintenanceForecast<?> forecast) {
-        var report = new MaintenanceRunner(context, forecast, MaintenanceRunner.IDLE_TIMEOUT).run();
+    static MaintenanceAttempt run(
+            StepContext context, MaintenanceForecast<?> forecast, Consumer<Phrase> progress) {
+        var report =
+                new MaintenanceRunner(context, forecast, MaintenanceRunner.IDLE_TIMEOUT, progress)
+                        .run();
         var result = report.result();
         var plain = OutcomeTexts.headline(result);
         var detail = report.failure().orElse(plain.detail());

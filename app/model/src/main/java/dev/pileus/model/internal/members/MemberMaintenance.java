@@ -166,7 +166,7 @@ public record MemberMaintenance(
         }
         long begun = System.nanoTime();
 
-        var attempt = MaintenanceAttempt.run(context, forecast);
+        var attempt = MaintenanceAttempt.run(context, forecast, what -> progress.tell(what, -1));
         if (!attempt.result().isDone()) {
             attempt.result()
                     .leftStopped()

@@ -46,7 +46,7 @@ public final class RemovalTasks {
                                     .stream()
                                     .filter(ExpectedInstance.class::isInstance)
                                     .toList());
-            var attempt = MaintenanceAttempt.run(context, forecast);
+            var attempt = MaintenanceAttempt.run(context, forecast, _ -> {});
             if (!attempt.result().isDone()) {
                 throw new FailedException(attempt.sentences());
             }

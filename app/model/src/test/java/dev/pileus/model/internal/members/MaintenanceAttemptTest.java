@@ -31,7 +31,8 @@ class MaintenanceAttemptTest {
                     MaintenanceAttempt.run(
                             StepContext.detached(client),
                             Forecaster.INSTANCE.evacuation(
-                                    image, "m1", EvacuationMode.AUTOMATIC, ""));
+                                    image, "m1", EvacuationMode.AUTOMATIC, ""),
+                            _ -> {});
 
             var japanese = new Messages(Language.JAPANESE, Clock.systemUTC());
             assertThat(japanese.text(attempt.headline().detail())).startsWith("移動後の db1 の準備");

@@ -1,0 +1,67 @@
+package dev.pileus.desktop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.model.plan.SafeToReboot;
+import dev.pileus.model.plan.SafeToReboot.Answer;
+import dev.pileus.model.store.Entity;
+import dev.pileus.testkit.IncusCluster;
+import dev.pileus.testkit.OwnCluster;
+import dev.pileus.testkit.RealIncus;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Restores a member whose daemon is younger than the offline threshold.
+@RealIncus
+@ExtendWith(Desktop.class)
+class WaitingRestoreIT {
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final String WAITS = "Waiting for the member’s heartbeat";
+
+    @TempDir private Path settings;
+
+    @Test
+    void showsTheWaitAndCanBeCancelled(@OwnCluster IncusCluster incus) throws Exception {
+        incus.launch("web", "m3", "-c", "limits.memory=64MiB");
+        incus.client("config", "set", "cluster.offline_threshold=60");
+        try (var window = new LiveConsole(settings)) {
+            window.connect(incus.socket("m1"));
+            window.clickCard("m3");
+            incus.client("cluster", "evacuate", "--force", "m3");
+            incus.stopDaemon("m3");
+            incus.startDaemon("m3");
+            awaitVerdict(window, Answer.NOW);
+
+            restore(window);
+            awaitVerdict(window, Answer.WAIT);
+            window.awaitSaid("The member is being evacuated or restored.");
+            window.photograph("restore-waits");
+            window.click("#cancel-work");
+            window.awaitNotice("The restore of m3 did not start.");
+            awaitVerdict(window, Answer.NOW);
+            assertThat(incus.client("list", "-f", "csv", "-c", "sL")).matches("RUNNING,m[12]");
+
+            window.dismissNotices();
+            restore(window);
+            awaitVerdict(window, Answer.AFTER_EVACUATION);
+            assertThat(window.says(WAITS)).isFalse();
+            assertThat(incus.client("list", "-f", "csv", "-c", "sL")).isEqualTo("RUNNING,m3");
+        }
+    }
+
+    private static void restore(LiveConsole window) {
+        window.act("member.restore", new Entity.Member("m3"));
+        window.click("#plan-run");
+        window.awaitSaid(WAITS);
+    }
+
+    private static void awaitVerdict(LiveConsole window, Answer answer) {
+        window.awaitImage(
+                "the verdict " + answer,
+                PATIENCE,
+                image -> SafeToReboot.verdict(image, "m3").answer() == answer);
+    }
+}
