@@ -31,28 +31,31 @@ class WaitingRestoreIT {
             window.connect(incus.socket("m1"));
             window.clickCard("m3");
             incus.client("cluster", "evacuate", "--force", "m3");
-            incus.stopDaemon("m3");
-            incus.startDaemon("m3");
-            awaitVerdict(window, Answer.NOW);
 
-            restore(window);
+            restartAndRestore(incus, window);
             awaitVerdict(window, Answer.WAIT);
             window.awaitSaid("The member is being evacuated or restored.");
             window.photograph("restore-waits");
             window.click("#cancel-work");
             window.awaitNotice("The restore of m3 did not start.");
-            awaitVerdict(window, Answer.NOW);
+
+            restartAndRestore(incus, window);
+            window.connect(incus.socket("m2"));
+            window.awaitNotice("The restore of m3 did not start.");
             assertThat(incus.client("list", "-f", "csv", "-c", "sL")).matches("RUNNING,m[12]");
 
-            window.dismissNotices();
-            restore(window);
+            restartAndRestore(incus, window);
             awaitVerdict(window, Answer.AFTER_EVACUATION);
             assertThat(window.says(WAITS)).isFalse();
             assertThat(incus.client("list", "-f", "csv", "-c", "sL")).isEqualTo("RUNNING,m3");
         }
     }
 
-    private static void restore(LiveConsole window) {
+    private static void restartAndRestore(IncusCluster incus, LiveConsole window) {
+        incus.stopDaemon("m3");
+        incus.startDaemon("m3");
+        awaitVerdict(window, Answer.NOW);
+        window.dismissNotices();
         window.act("member.restore", new Entity.Member("m3"));
         window.click("#plan-run");
         window.awaitSaid(WAITS);

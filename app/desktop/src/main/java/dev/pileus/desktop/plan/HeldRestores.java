@@ -26,7 +26,8 @@ final class HeldRestores {
     }
 
     /// Keeps the member marked until the plan has ended, since the server's operation appears only
-    /// some time after the wait.
+    /// some time after the wait. Cancels the wait if the user leaves the cluster, since nothing
+    /// would show it.
     void follow(RunningPlans.RunningPlan plan) {
         boolean hasOwnRow = plan.run().change().activity().isPresent();
         var subject = plan.job().subject();
@@ -51,6 +52,9 @@ final class HeldRestores {
         if (members.add(member)) {
             observations.observe(new WaitingRestores(members));
             running.atEnd(() -> {
+                if (plan.run().isAt(WaitingRestores.PROGRESS)) {
+                    plan.run().stop();
+                }
                 activity.forget(plan.id());
                 members.remove(member);
                 observations.observe(new WaitingRestores(members));
