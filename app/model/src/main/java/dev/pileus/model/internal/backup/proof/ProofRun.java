@@ -144,7 +144,7 @@ final class ProofRun {
     }
 
     /// Returns a test of whether the backup that began at a time may still be in the store. Its ID
-    /// can be later, since it is the first free one.
+    /// can be later, since it follows the taken ones.
     private Predicate<Instant> storedBackups() {
         try {
             var ids = new TreeSet<>(backup.store().names());

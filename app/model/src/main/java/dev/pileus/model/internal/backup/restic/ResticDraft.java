@@ -59,7 +59,7 @@ final class ResticDraft implements BackupDraft {
             tidy(journal.waste(store.refresh(), cluster));
         }
         var listing = store.listing();
-        tags.put("backup", BackupNames.freeId(now, listing.names()));
+        tags.put("backup", BackupNames.nextId(now, listing.names()));
         first =
                 listing.names().stream()
                         .flatMap(name -> listing.catalog(name).stream())

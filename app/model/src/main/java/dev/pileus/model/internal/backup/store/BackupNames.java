@@ -40,6 +40,20 @@ public final class BackupNames {
         }
     }
 
+    /// Returns the ID for a run that begins `now`. It follows every taken ID, except those that a
+    /// wrong clock has dated: in a gap that a deletion has left, the run would not be the latest.
+    public static String nextId(Instant now, Collection<String> taken) {
+        var earliest =
+                taken.stream()
+                        .map(BackupNames::idOf)
+                        .filter(id -> !id.isEmpty())
+                        .map(id -> ID.parse(id, Instant::from))
+                        .filter(time -> time.isAfter(now) && !StoredBackup.isFuture(time, now))
+                        .max(Instant::compareTo)
+                        .orElse(now);
+        return freeId(earliest, taken);
+    }
+
     /// Returns the first ID from `now` with which no taken name begins.
     public static String freeId(Instant now, Collection<String> taken) {
         return Stream.iterate(now, time -> time.plusSeconds(1))

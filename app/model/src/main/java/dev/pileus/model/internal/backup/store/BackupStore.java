@@ -76,8 +76,8 @@ public interface BackupStore {
         return Map.of();
     }
 
-    /// Removes the drafts of killed runs, and begins one under the first free ID from `now`. The
-    /// caller holds the [#lock].
+    /// Removes the drafts of killed runs, and begins one under [BackupNames#nextId]. The caller
+    /// holds the [#lock].
     BackupDraft begin(Instant now, BackupManifest.Source cluster) throws IOException;
 
     /// Deletes and thins backups, so that a kill at any point leaves each whole or gone. A thinned

@@ -28,7 +28,7 @@ record FolderDraft(BackupFolder folder, String id, Path directory) implements Ba
                 BackupFolder.entries(folder.path()).stream()
                         .map(entry -> String.valueOf(entry.getFileName()))
                         .toList();
-        var id = BackupNames.freeId(now, taken);
+        var id = BackupNames.nextId(now, taken);
         var directory = folder.path().resolve(id + BackupNames.PARTIAL);
         OwnerFiles.createFolder(directory);
         return new FolderDraft(folder, id, directory);

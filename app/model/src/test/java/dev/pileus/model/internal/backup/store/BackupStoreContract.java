@@ -155,6 +155,25 @@ public abstract class BackupStoreContract {
     }
 
     @Test
+    final void makesANewBackupTheLatestAlthoughAnEarlierIdHasBecomeFree() throws IOException {
+        write(PROD, NOW, "web");
+        var second = write(PROD, NOW, "web");
+        remove(List.of(ID), Map.of());
+
+        var third = write(PROD, NOW, "db");
+
+        assertThat(store().names()).containsExactly("20270105T120002Z", second.name());
+        assertThat(store().read("latest")).isEqualTo(third);
+    }
+
+    @Test
+    final void doesNotFollowAnIdThatAWrongClockHasDated() throws IOException {
+        write(PROD, NOW.plusSeconds(3600), "web");
+
+        assertThat(write(PROD, NOW, "web").id()).isEqualTo(ID);
+    }
+
+    @Test
     final void thinsABackupToSomeArchives() throws IOException {
         write(PROD, NOW, "web", "db", "mail");
 
