@@ -205,6 +205,11 @@ class SandboxIT {
             window.photograph("join-sandbox");
             window.click("#wizard-next");
             window.awaitSaid("extra has joined the cluster.");
+            // The console assigns the failure domain after the join, so it must stay open.
+            window.awaitImage(
+                    "extra in its failure domain",
+                    TIMEOUT,
+                    image -> image.failureDomains().contains("rack-b"));
         } finally {
             System.clearProperty("pileus.door");
         }
