@@ -6,6 +6,7 @@ import dev.pileus.api.StatusCode;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.internal.backup.pause.PauseMark;
 import dev.pileus.model.internal.calls.Reads;
+import dev.pileus.model.internal.instances.copies.AutostartHold;
 import dev.pileus.model.internal.instances.copies.DeviceFilters;
 import dev.pileus.model.internal.instances.copies.MoveLosses;
 import dev.pileus.model.store.InstanceKey;

@@ -6,6 +6,7 @@ import dev.pileus.client.ClientException;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.backup.pause.PauseMark.Work;
 import dev.pileus.model.internal.backup.pause.StopMarks;
+import dev.pileus.model.internal.instances.copies.AutostartHold;
 import dev.pileus.model.internal.power.InstanceStop;
 import dev.pileus.model.internal.state.ShutdownLimit;
 import dev.pileus.model.internal.steps.StepContext;

@@ -6,6 +6,7 @@ import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.internal.instances.copies.AutostartHold;
 import dev.pileus.model.internal.readback.ReadBack;
 import dev.pileus.model.internal.readback.ResultReport;
 import dev.pileus.model.internal.steps.StepContext;

@@ -4,6 +4,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSource;
 import dev.pileus.api.InstanceUpdate;
 import dev.pileus.api.NewInstance;
+import dev.pileus.model.internal.instances.copies.AutostartHold;
 import dev.pileus.model.internal.server.InternalCapabilities;
 import java.time.Instant;
 import java.util.List;

@@ -18,6 +18,7 @@ import dev.pileus.model.internal.backup.pause.PauseMark;
 import dev.pileus.model.internal.backup.restore.ArchiveImport;
 import dev.pileus.model.internal.backup.restore.ImportTarget;
 import dev.pileus.model.internal.exports.ArchiveSource;
+import dev.pileus.model.internal.instances.copies.AutostartHold;
 import dev.pileus.model.internal.readback.FakeTimer;
 import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.internal.transfer.TransferOptions.Kind;

@@ -1,4 +1,4 @@
-package dev.pileus.model.internal.transfer;
+package dev.pileus.model.internal.instances.copies;
 
 import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.store.InstanceKey;
@@ -8,32 +8,32 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/// Turns an instance's autostart off while another one has its MAC addresses. The original is held
-/// before it is sent, so the copy is held from its creation on. The mark is `1:VALUE`, with the
-/// instance's own former `boot.autostart`, so that a later move can still give that to the copy.
-final class AutostartHold {
-    static final String KEY = "user.pileus.autostart";
-    static final String AUTOSTART = "boot.autostart";
-    static final Set<String> KEYS = Set.of(KEY, AUTOSTART);
+/// Turns off the autostart of an instance that must not start unattended, such as a copy, a twin or
+/// either side of a move. The mark is `1:VALUE`, with the instance's own former `boot.autostart`,
+/// which is empty if it had none. Holding twice keeps the first value.
+public final class AutostartHold {
+    public static final String KEY = "user.pileus.autostart";
+    public static final String AUTOSTART = "boot.autostart";
+    public static final Set<String> KEYS = Set.of(KEY, AUTOSTART);
 
     private static final String VERSION = "1:";
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private AutostartHold() {}
 
-    static boolean isHeld(Map<String, String> config) {
+    public static boolean isHeld(Map<String, String> config) {
         return config.getOrDefault(KEY, "").startsWith(VERSION)
                 && "false".equals(config.get(AUTOSTART));
     }
 
-    static Map<String, String> held(Map<String, String> config) {
+    public static Map<String, String> held(Map<String, String> config) {
         var result = released(config);
         result.put(KEY, VERSION + result.getOrDefault(AUTOSTART, ""));
         result.put(AUTOSTART, "false");
         return result;
     }
 
-    static Map<String, String> released(Map<String, String> config) {
+    public static Map<String, String> released(Map<String, String> config) {
         var result = new TreeMap<>(config);
         if (isHeld(config)) {
             result.put(AUTOSTART, config.getOrDefault(KEY, VERSION).substring(VERSION.length()));
@@ -44,7 +44,7 @@ final class AutostartHold {
     }
 
     /// Holds or releases an instance; blocks.
-    static void apply(
+    public static void apply(
             StepContext context, InstanceKey key, UnaryOperator<Map<String, String>> change) {
         var server = context.server();
         var now = server.instances().get(key.project(), key.name());
