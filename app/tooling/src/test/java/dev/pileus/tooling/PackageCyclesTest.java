@@ -20,22 +20,19 @@ import java.util.Set;
 class PackageCyclesTest {
     private static final String MODEL = "dev.pileus.model.";
 
-    /// A released method cannot leave its package, nor can the values that it takes and returns.
-    /// Internal code that the method needs, and that works on those values, is therefore part of a
-    /// cycle.
-    private static final List<ForcedCycle> FORCED =
+    /// The cycles between a package and its internals, which are left to be cut. Add none.
+    private static final List<KnownCycle> KNOWN =
             List.of(
-                    new ForcedCycle("actions.MaintenanceRun", "carryOut", "internal.maintenance"),
-                    new ForcedCycle("change.PlanRunner", "run", "internal.steps"),
-                    new ForcedCycle("health.HealthChecks", "assess", "health.internal"),
-                    new ForcedCycle("history.EntryTexts", "sentence", "internal.history"),
-                    new ForcedCycle("members.MaintenancePlan", "sheet", "internal.members"),
-                    new ForcedCycle("plan.EvacuationPlan", "of", "internal.forecast.start"),
-                    new ForcedCycle("plan.SafeToReboot", "verdict", "plan.internal"),
-                    new ForcedCycle("planfile.SavedPlan", "of", "planfile.internal"),
-                    new ForcedCycle("request.Plannable", "plan", "internal.wiring"),
-                    new ForcedCycle("rolling.RollingRunner", "hosts", "rolling.internal"),
-                    new ForcedCycle("store.ClusterImage", "new", "internal.state"));
+                    new KnownCycle("change", "internal.steps"),
+                    new KnownCycle("health", "health.internal"),
+                    new KnownCycle("history", "internal.history"),
+                    new KnownCycle("members", "internal.members"),
+                    new KnownCycle("plan", "internal.forecast.start"),
+                    new KnownCycle("plan", "plan.internal"),
+                    new KnownCycle("planfile", "planfile.internal"),
+                    new KnownCycle("request", "internal.wiring"),
+                    new KnownCycle("rolling", "rolling.internal"),
+                    new KnownCycle("store", "internal.state"));
 
     /// The state of a cluster, the forecasts about it, and the runner; each with its internals.
     private static final List<String> BELOW_PLANNING =
@@ -61,24 +58,19 @@ class PackageCyclesTest {
     @ArchTest
     static void packagesHaveNoCycles(JavaClasses classes) {
         var rule = slices().matching("dev.pileus.(**)").should().beFreeOfCycles();
-        for (var cycle : FORCED) {
+        for (var cycle : KNOWN) {
             rule =
                     rule.ignoreDependency(
-                            describe("released", (JavaClass type) -> isIn(type, cycle.from())),
+                            describe("outer", (JavaClass type) -> isIn(type, cycle.from())),
                             describe("internal", (JavaClass type) -> isIn(type, cycle.to())));
         }
         rule.because("a package can then be read, and moved, by itself").check(classes);
     }
 
     @ArchTest
-    static void eachExemptCycleExistsAndHasAReleasedSignature(JavaClasses classes)
-            throws IOException {
-        var released = ReleasedApiTest.released("model");
-
-        assertThat(FORCED)
+    static void eachExemptCycleExists(JavaClasses classes) {
+        assertThat(KNOWN)
                 .allSatisfy(cycle -> {
-                    assertThat(released.byOwner().get(MODEL + cycle.type()))
-                            .anyMatch(line -> line.matches("(.* )?" + cycle.method() + "\\(.*"));
                     assertThat(usedBy(cycle.from(), classes)).contains(cycle.to());
                     assertThat(usedBy(cycle.to(), classes)).contains(cycle.from());
                 });
@@ -110,10 +102,10 @@ class PackageCyclesTest {
         return type.getPackageName().equals(name);
     }
 
-    /// Lets the package of a released type use an internal package. Names are below the model.
-    private record ForcedCycle(String type, String method, String internal) {
+    /// Lets a package use an internal one that uses it. Names are below the model.
+    private record KnownCycle(String outer, String internal) {
         String from() {
-            return MODEL + type.substring(0, type.lastIndexOf('.'));
+            return MODEL + outer;
         }
 
         String to() {

@@ -12,7 +12,6 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.pileus.client.FileCalls;
-import dev.pileus.client.Pause;
 import java.io.FileDescriptor;
 import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.FileChannel;
@@ -40,8 +39,7 @@ class PlumbingRulesTest {
                     .accessTargetWhere(
                             member(Thread.class, "sleep")
                                     .or(member(TimeUnit.class, "sleep"))
-                                    .or(member(LockSupport.class, "parkNanos|parkUntil"))
-                                    .or(member(Pause.class, "of")))
+                                    .or(member(LockSupport.class, "parkNanos|parkUntil")))
                     .because("events are awaited, and Retry polls where there are none");
 
     /// The exceptions change a device or an open file in place.

@@ -15,10 +15,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.pileus.client.OperationCalls;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.actions.MaintenanceRun;
-import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan.Task;
-import dev.pileus.model.change.VolumeTransfer;
 import dev.pileus.model.internal.scriptlet.ScriptletGuard;
 import dev.pileus.model.internal.steps.ContextTask;
 import dev.pileus.model.internal.steps.OperationWatch;
@@ -45,12 +42,12 @@ class StepRulesTest {
                     .because("no signature shows such a value, and another thread loses it");
 
     @ArchTest
-    static final ArchRule onlyReleasedEntryPointsLookUpTheirContext =
+    static final ArchRule onlyAdaptersLookUpTheirContext =
             noClasses()
                     .that(
                             not(
                                     named(
-                                            "ContextTask|OperationWaiter|VolumeTransfer|MaintenanceRun|CephRemovalPlan")))
+                                            "ContextTask|CephRemovalPlan")))
                     .should()
                     .accessTargetWhere(member(ReleasedTasks.class, "context"))
                     .because("internal code takes a StepContext as an argument");
@@ -58,14 +55,10 @@ class StepRulesTest {
     @ArchTest
     static final ArchRule ownCodePassesItsContextOn =
             noClasses()
-                    .that(not(named("OperationWaiter|MaintenanceRun")))
                     .should()
                     .accessTargetWhere(
-                            member(Task.class, "isStopped")
-                                    .or(member(OperationWaiter.class, "finish"))
-                                    .or(member(VolumeTransfer.class, "copy|move"))
-                                    .or(member(MaintenanceRun.class, "carryOut")))
-                    .because("within a ContextTask, these would miss the user's cancellation");
+                            member(Task.class, "isStopped"))
+                    .because("within a ContextTask, it would miss the user's cancellation");
 
     @ArchTest
     static final ArchRule tasksRunInAContext =

@@ -34,8 +34,6 @@ public final class CertificateReplacement {
     /// The total time allowed for all members to present the new certificate.
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-    private final ClusterConnection connection;
-
     /// Which certificate a member presents to this console.
     public enum Presented {
         NEW,
@@ -44,9 +42,7 @@ public final class CertificateReplacement {
         UNKNOWN
     }
 
-    public CertificateReplacement(ClusterConnection connection) {
-        this.connection = connection;
-    }
+    private CertificateReplacement() {}
 
     /// Generates a certificate that covers the names and addresses of all members.
     public static ClientIdentity generate(
@@ -64,15 +60,6 @@ public final class CertificateReplacement {
 
     private static boolean isAddress(String host) {
         return HostAddress.tryParse(host).flatMap(HostAddress::ip).isPresent();
-    }
-
-    /// Replaces the cluster certificate directly, without the plan runner's checks for read-only
-    /// connections, obstacles and consent.
-    ///
-    /// @deprecated run the plan of a `ClusterRequest.ReplaceCertificate`
-    @Deprecated
-    public Map<String, Presented> run(Fingerprint before, ClientIdentity next, ClusterImage image) {
-        return replace(connection.api(), connection::expect, before, next, image.members());
     }
 
     /// Replaces the certificate, then polls which certificate each member presents; blocks.

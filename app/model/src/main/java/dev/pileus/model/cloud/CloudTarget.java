@@ -79,17 +79,6 @@ public abstract sealed class CloudTarget {
         return new CloudBuild(plan).run(erasures, client(), new Tracker(plan, listener));
     }
 
-    /// Runs the reviewed build plan, taking the call as the confirmation of a production mark.
-    ///
-    /// @deprecated use [#build(CloudReview, boolean, Consent, Consumer)], which checks that mark
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // Callers should ask the user instead.
-    public final CloudBuild.Outcome build(
-            CloudReview review, boolean confirmed, Consumer<BuildProgress> listener)
-            throws IOException {
-        return build(review, confirmed, Consent.NONE.onProduction(), listener);
-    }
-
     /// Saves the connection to a new cluster, with its certificate pinned. May be repeated.
     ///
     /// @param outcome of a complete build

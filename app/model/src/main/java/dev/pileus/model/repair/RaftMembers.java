@@ -151,49 +151,4 @@ public record RaftMembers(List<Holder> holders, String newest, String list) {
                 ? List.of()
                 : holders.stream().filter(holder -> !known.contains(holder.name())).toList();
     }
-
-    /// Returns the name of the member whose address has this host, or the host itself if none has.
-    ///
-    /// @deprecated several members may share a host; use [Inspection], which reads the member's own
-    ///   database
-    @Deprecated
-    public String nameOf(String host) {
-        return holders.stream()
-                .filter(holder -> holder.address().startsWith(host + ":"))
-                .map(Holder::name)
-                .findFirst()
-                .orElse(host);
-    }
-
-    /// Returns the name of the member on this computer: the one named like the host or the state
-    /// directory, else one with a local address. Falls back to the host name.
-    ///
-    /// @deprecated this is a guess; use [Inspection], which reads the member's own database
-    @Deprecated
-    public String nameHere(Path directory) {
-        var names = List.of(hostName(), String.valueOf(directory.getFileName()));
-        return Stream.<Predicate<Holder>>of(
-                        holder -> names.contains(holder.name()), RaftMembers::isHere)
-                .flatMap(rule -> holders.stream().filter(rule))
-                .map(Holder::name)
-                .findFirst()
-                .orElse(hostName());
-    }
-
-    private static String hostName() {
-        try {
-            return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException nameless) {
-            return "localhost";
-        }
-    }
-
-    private static boolean isHere(Holder holder) {
-        try {
-            var host = holder.address().replaceFirst(":\\d+$", "");
-            return NetworkInterface.getByInetAddress(InetAddress.getByName(host)) != null;
-        } catch (IOException unknown) {
-            return false;
-        }
-    }
 }

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.api.Json;
 import dev.pileus.api.Product;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.internal.maintenance.Relocation;
 import dev.pileus.model.internal.readback.FakeTimer;
 import dev.pileus.model.internal.readback.ResultReport;
 import dev.pileus.model.internal.readback.ServerChange;
+import dev.pileus.model.internal.steps.ReleasedTasks;
 import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.members.MemberRemoval;
 import dev.pileus.model.plan.Guest;
@@ -255,7 +255,7 @@ class LostAnswersTest {
         return new Sample(api -> {
             var operation = api.members().evacuate("m4", "");
             accepted.run();
-            OperationWaiter.finish(api, operation, Duration.ZERO);
+            ReleasedTasks.context(api).finish(operation, Duration.ZERO);
         });
     }
 

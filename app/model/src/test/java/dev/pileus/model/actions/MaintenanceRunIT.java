@@ -10,12 +10,14 @@ import dev.pileus.model.actions.PlanProgress.Stage;
 import dev.pileus.model.actions.PlanResult.Ending;
 import dev.pileus.model.actions.PlanResult.InstanceResult;
 import dev.pileus.model.actions.PlanResult.InstanceResult.Verdict;
+import dev.pileus.model.internal.maintenance.MaintenanceProgress;
 import dev.pileus.model.plan.Destination;
 import dev.pileus.model.plan.EvacuationMode;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.RestoreMode;
 import dev.pileus.model.plan.RestorePlan;
 import dev.pileus.model.plan.UserImpact;
+import dev.pileus.model.plan.internal.ReleasedForecasts;
 import dev.pileus.model.store.Peers;
 import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;
@@ -100,11 +102,11 @@ class MaintenanceRunIT {
                 var plan = evacuation(server, "m1");
                 var seen = ConcurrentHashMap.<Stage>newKeySet();
                 live.subscribe(update ->
-                        seen.addAll(PlanProgress.of(plan, update.image()).stages().values()));
+                        seen.addAll(MaintenanceProgress.of(ReleasedForecasts.decode(plan), update.image()).stages().values()));
                 wentAsPlanned(new MaintenanceRun(server).carryOut(plan));
 
                 await().atMost(TIMEOUT)
-                        .until(() -> PlanProgress.of(plan, live.image()).done() == 3);
+                        .until(() -> MaintenanceProgress.of(ReleasedForecasts.decode(plan), live.image()).done() == 3);
                 assertThat(seen).contains(Stage.WAITING, Stage.MOVING, Stage.DONE);
             } finally {
                 cluster.tidy();

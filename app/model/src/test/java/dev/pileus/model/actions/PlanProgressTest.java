@@ -3,10 +3,12 @@ package dev.pileus.model.actions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.actions.PlanProgress.Stage;
+import dev.pileus.model.internal.maintenance.MaintenanceProgress;
 import dev.pileus.model.plan.EvacuationMode;
 import dev.pileus.model.plan.EvacuationPlan;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
+import dev.pileus.model.plan.internal.ReleasedForecasts;
 import dev.pileus.model.store.InstanceKey;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -33,7 +35,7 @@ class PlanProgressTest {
         var image =
                 scene().stopped("m2", "a").running("m1", "b", "c").evacuating("m1", words).image();
 
-        assertThat(PlanProgress.of(PLAN, image).stages())
+        assertThat(MaintenanceProgress.of(ReleasedForecasts.decode(PLAN), image).stages())
                 .containsExactly(
                         Map.entry(key("a"), first),
                         Map.entry(key("b"), second),
@@ -48,7 +50,7 @@ class PlanProgressTest {
                         .evacuating("m1", "Stopping \"b\" in project \"default\"")
                         .image();
 
-        assertThat(PlanProgress.of(PLAN, image).stages()).containsEntry(key("a"), Stage.DONE);
+        assertThat(MaintenanceProgress.of(ReleasedForecasts.decode(PLAN), image).stages()).containsEntry(key("a"), Stage.DONE);
     }
 
     /// Large members handle several instances at once.
@@ -59,19 +61,19 @@ class PlanProgressTest {
                         .evacuating("m1", "Stopping \"b\" in project \"default\"")
                         .image();
 
-        assertThat(PlanProgress.of(PLAN, image).stages()).containsEntry(key("a"), Stage.MOVING);
+        assertThat(MaintenanceProgress.of(ReleasedForecasts.decode(PLAN), image).stages()).containsEntry(key("a"), Stage.MOVING);
     }
 
     @Test
     void anInstanceThatRunsElsewhereIsDone() {
         var image = scene().running("m2", "a").running("m1", "b").stopped("m3", "c").image();
 
-        assertThat(PlanProgress.of(PLAN, image).stages())
+        assertThat(MaintenanceProgress.of(ReleasedForecasts.decode(PLAN), image).stages())
                 .containsExactly(
                         Map.entry(key("a"), Stage.DONE),
                         Map.entry(key("b"), Stage.WAITING),
                         Map.entry(key("c"), Stage.WAITING));
-        assertThat(PlanProgress.of(PLAN, image).done()).isEqualTo(1);
+        assertThat(MaintenanceProgress.of(ReleasedForecasts.decode(PLAN), image).done()).isEqualTo(1);
     }
 
     private static Scene scene() {

@@ -129,21 +129,15 @@ class CloudTargetTest {
     }
 
     @Test
-    @SuppressWarnings("deprecation")
-    void theReleasedBuildRefusesOnlyAReadOnlyConnection() throws IOException {
-        try (var readOnly = production(true);
-                var writable = production(false)) {
-            assertThatThrownBy(() ->
-                            CloudTarget.openCluster(readOnly).build(review, true, progress::add))
+    void erasesNoDiskThroughAReadOnlyConnection() throws IOException {
+        try (var connection = production(true)) {
+            var marked = CloudTarget.openCluster(connection);
+            var consent = Consent.NONE.onProduction();
+
+            assertThatThrownBy(() -> marked.build(review, true, consent, progress::add))
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessageContaining("read-only");
             assertThat(lan.calls).isEmpty();
-
-            assertThat(
-                            CloudTarget.openCluster(writable)
-                                    .build(review, true, progress::add)
-                                    .isDone())
-                    .isTrue();
         }
     }
 

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.api.InstanceSource;
-import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.internal.backup.pause.PauseMark;
@@ -19,6 +18,7 @@ import dev.pileus.model.internal.instances.copies.ProjectMove;
 import dev.pileus.model.internal.instances.copies.SnapshotCopy;
 import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.planning.Planner;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.Peers;
 import dev.pileus.testkit.IncusCluster;
@@ -85,8 +85,7 @@ class CopyRequestIT {
         cluster.launch("web", "m2", "-c", "user.stage=before");
         write(cluster, "before");
         try (var console = new LiveRequests(Peers.overSocket(cluster, "m1"))) {
-            OperationWaiter.finish(
-                    console.client,
+            StepContext.detached(console.client).finish(
                     console.client
                             .instances()
                             .snapshot(

@@ -8,7 +8,6 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.remotes.FoundRemotes;
-import dev.pileus.model.change.OperationWaiter;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.ConnectionBook;
@@ -17,6 +16,7 @@ import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.OwnIdentity;
 import dev.pileus.model.internal.backup.pause.InterruptionTarget.Action;
 import dev.pileus.model.internal.readiness.InstanceCommand;
+import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
@@ -139,7 +139,7 @@ class InterruptionIT {
         try {
             var mark = PauseMark.own(web(api), false, Instant.now(), LONG);
             var freeze = new InstanceStateChange("freeze", -1, false, false);
-            OperationWaiter.finish(api, api.instances().change("default", "web", freeze), LONG);
+            StepContext.detached(api).finish(api.instances().change("default", "web", freeze), LONG);
             var left = new Obligation(WEB, Obligation.Stage.ANSWERED, mark);
             watchdog.tell(new Watchdog.Message(WEB, left, Duration.ZERO));
             await().atMost(LONG).until(() -> web(api).isRunning());

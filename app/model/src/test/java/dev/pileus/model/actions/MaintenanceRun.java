@@ -7,8 +7,7 @@ import dev.pileus.model.plan.Plan;
 import dev.pileus.model.plan.internal.ReleasedForecasts;
 import java.time.Duration;
 
-/// Runs an evacuation or restore plan and reports its result. The progress is read separately, from
-/// the server's operation in the live cluster image (see [PlanProgress]).
+/// Runs the plan of an evacuation or restore for a test, and judges where its instances are.
 public final class MaintenanceRun {
 
     private final ServerApi server;
