@@ -37,6 +37,12 @@ public final class PileusCluster extends RealCluster {
         return start(options, PreviousRelease.LATEST);
     }
 
+    /// Starts a cluster of the last release that wrote no `backup.yaml` beside an instance; see
+    /// [RealPreviousRelease].
+    public static PileusCluster startReleaseWithoutRecords(ClusterOptions options) {
+        return start(options, PreviousRelease.WITHOUT_RECORDS);
+    }
+
     private static PileusCluster start(ClusterOptions options, PreviousRelease release) {
         var _ = release.launcher(); // a failed build then leaves no cluster folder
         var cluster = new PileusCluster(options);

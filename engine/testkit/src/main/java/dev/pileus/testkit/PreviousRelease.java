@@ -15,7 +15,9 @@ import java.util.Optional;
 enum PreviousRelease {
     /// The last release with an older database schema.
     OLDER_SCHEMA("88053788"),
-    LATEST("e153f603");
+    /// The last release that wrote no `backup.yaml` beside an instance.
+    WITHOUT_RECORDS("e153f603"),
+    LATEST("3ba9aa05");
 
     /// The build directory of each module under the Maven profile `unchecked`, with which the
     /// previous release is built.

@@ -4,6 +4,7 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -20,7 +21,7 @@ public @interface RealPreviousRelease {
         @Override
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
             return PeerExtension.verdict(
-                    PreviousRelease.LATEST.missing().or(PreviousRelease.OLDER_SCHEMA::missing),
+                    Stream.of(PreviousRelease.values()).flatMap(release -> release.missing().stream()).findFirst(),
                     false);
         }
     }

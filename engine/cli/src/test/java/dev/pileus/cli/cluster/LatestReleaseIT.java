@@ -27,7 +27,7 @@ class LatestReleaseIT {
         try (var cluster = PileusCluster.startLatestRelease(ClusterOptions.size(1))) {
             var workload = DataWorkload.of(cluster, "db").create("default").startWriting();
             var tree = workload.tree();
-            assertThat(version(cluster)).isEqualTo("0.5.0+e153f603");
+            assertThat(version(cluster)).isEqualTo("0.6.0+3ba9aa05");
 
             cluster.upgrade("m1");
 

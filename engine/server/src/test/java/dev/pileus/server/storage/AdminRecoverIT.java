@@ -130,7 +130,7 @@ class AdminRecoverIT {
     @Test
     @RealPreviousRelease
     void recordsExistingInstancesAfterAnUpgradeAndFollowsTheirChanges() throws IOException {
-        try (var cluster = PileusCluster.startLatestRelease(ClusterOptions.size(2))) {
+        try (var cluster = PileusCluster.startReleaseWithoutRecords(ClusterOptions.size(2))) {
             var folder = Files.createDirectory(cluster.root().resolve("pool"));
             var empty = Files.createDirectory(cluster.root().resolve("empty"));
             createPool(cluster, "a", "dir", folder.toString());
