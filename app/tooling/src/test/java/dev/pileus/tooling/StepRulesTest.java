@@ -44,10 +44,7 @@ class StepRulesTest {
     @ArchTest
     static final ArchRule onlyAdaptersLookUpTheirContext =
             noClasses()
-                    .that(
-                            not(
-                                    named(
-                                            "ContextTask|CephRemovalPlan")))
+                    .that(not(named("ContextTask|CephRemovalPlan")))
                     .should()
                     .accessTargetWhere(member(ReleasedTasks.class, "context"))
                     .because("internal code takes a StepContext as an argument");
@@ -56,8 +53,7 @@ class StepRulesTest {
     static final ArchRule ownCodePassesItsContextOn =
             noClasses()
                     .should()
-                    .accessTargetWhere(
-                            member(Task.class, "isStopped"))
+                    .accessTargetWhere(member(Task.class, "isStopped"))
                     .because("within a ContextTask, it would miss the user's cancellation");
 
     @ArchTest

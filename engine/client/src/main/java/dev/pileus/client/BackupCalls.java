@@ -106,7 +106,7 @@ public final class BackupCalls {
     }
 
     /// Reads an export with its snapshots while the server packs it; needs `direct_backup`. A
-    /// failed export just ends early, which the reader must detect. Not API.
+    /// failed export just ends early, which the reader must detect.
     public <T> T stream(ExportSource source, String compression, DownloadReader<T> reader)
             throws IOException {
         var wanted = newBackup("", new ExportOptions(true, compression));
@@ -115,7 +115,7 @@ public final class BackupCalls {
     }
 
     /// Lets the server store a backup with snapshots, and reads it. The caller must [#delete] it,
-    /// also after a failure. Not API.
+    /// also after a failure.
     public <T> T storeAndRead(
             ExportSource source, String name, String compression, DownloadReader<T> reader)
             throws IOException {
@@ -136,14 +136,14 @@ public final class BackupCalls {
     }
 
     /// Lists the names in a folder of an instance with one request, to learn what an export would
-    /// leave out. Not API.
+    /// leave out.
     public List<String> fileNames(String project, String instance, String folder) {
         var request = ApiRequest.of("GET", "instances", instance, "files");
         return calls.send(request.query("project", project).query("path", folder))
                 .listOf(String.class);
     }
 
-    /// Deletes a backup that the server stores. Not API.
+    /// Deletes a backup that the server stores.
     public void delete(ExportSource source, String name) {
         new OperationCalls(calls).finish(calls.send(request(source, "DELETE", name)), CLEAN_UP);
     }

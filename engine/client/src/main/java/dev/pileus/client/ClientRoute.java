@@ -51,12 +51,12 @@ public final class ClientRoute {
         return route;
     }
 
-    /// Returns a route through ssh, whose login lasts while a client uses it. Not API.
+    /// Returns a route through ssh, whose login lasts while a client uses it.
     public static ClientRoute through(SshTunnel tunnel) {
         return new ClientRoute(ProxySettings.NONE, true, tunnel);
     }
 
-    /// Returns the ssh tunnel, if the route has one. Not API.
+    /// Returns the ssh tunnel, if the route has one.
     public Optional<SshTunnel> tunnel() {
         return Optional.ofNullable(tunnel);
     }
@@ -112,7 +112,7 @@ public final class ClientRoute {
 
     /// Returns the failure of a read, unless the server seemed silent and the ssh tunnel makes no
     /// new connection to it: then returns why. An open connection cannot tell a hanging tunnel from
-    /// a hanging daemon. Blocks, and sends no data. Not API.
+    /// a hanging daemon. Blocks, and sends no data.
     public ClientException diagnose(ClientException failed) {
         boolean silent =
                 failed.failure() instanceof Failure.NoAnswer

@@ -14,7 +14,7 @@ public sealed interface Endpoint {
     ///
     /// @param socket its path on this computer; for an `ssh://` address, a path that cannot exist
     record Unix(Path socket) implements Endpoint {
-        /// Returns the socket on another host that this endpoint stands for, if any. Not API.
+        /// Returns the socket on another host that this endpoint stands for, if any.
         public Optional<RemoteSocket> remote() {
             return RemoteSocket.behind(socket);
         }

@@ -51,7 +51,7 @@ public sealed class ServerApi permits ServerClient {
     }
 
     /// Returns why requests now fail for want of a login; empty if they do not, or if the client
-    /// uses none. May refresh the token, but does not ask the server. Not API.
+    /// uses none. May refresh the token, but does not ask the server.
     public final Optional<ClientException> loginFailure() {
         try {
             calls.transport().wire().requireLogin(firstEndpoint(), ApiRequest.root("GET"));
@@ -61,7 +61,7 @@ public sealed class ServerApi permits ServerClient {
         }
     }
 
-    /// Asks the server for its identity provider by sending an empty token. Not API.
+    /// Asks the server for its identity provider by sending an empty token.
     public final Optional<LoginChallenge> loginChallenge() {
         try (var response =
                 new Transfer(calls, ApiRequest.root("GET"))
@@ -122,7 +122,7 @@ public sealed class ServerApi permits ServerClient {
         return new BackupCalls(calls, InstantSource.system());
     }
 
-    /// Returns the calls that copy instances between separate servers. Not API.
+    /// Returns the calls that copy instances between separate servers.
     public final MigrationApi migrations() {
         return new MigrationCalls(calls);
     }

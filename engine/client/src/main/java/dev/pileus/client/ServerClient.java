@@ -39,7 +39,7 @@ public final class ServerClient extends ServerApi implements AutoCloseable {
         wire.protect(readOnly);
     }
 
-    /// Sends this login with all further requests over HTTPS. Not API.
+    /// Sends this login with all further requests over HTTPS.
     public void authenticate(LoginSession session) {
         wire.authenticate(session);
     }

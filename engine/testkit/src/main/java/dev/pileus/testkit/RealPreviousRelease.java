@@ -21,7 +21,9 @@ public @interface RealPreviousRelease {
         @Override
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
             return PeerExtension.verdict(
-                    Stream.of(PreviousRelease.values()).flatMap(release -> release.missing().stream()).findFirst(),
+                    Stream.of(PreviousRelease.values())
+                            .flatMap(release -> release.missing().stream())
+                            .findFirst(),
                     false);
         }
     }

@@ -9,7 +9,6 @@ import dev.pileus.client.FirstContact;
 import dev.pileus.client.HostAddress;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Timeouts;
-import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.trust.ClientIdentity;

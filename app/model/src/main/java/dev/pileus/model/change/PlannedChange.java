@@ -39,7 +39,7 @@ public interface PlannedChange {
         return false;
     }
 
-    /// Returns what loses data, so that the age of its backup can be shown. Not API.
+    /// Returns what loses data, so that the age of its backup can be shown.
     default List<DataIdentity> destroys(ClusterImage image) {
         return List.of();
     }

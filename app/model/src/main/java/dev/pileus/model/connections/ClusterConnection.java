@@ -96,12 +96,12 @@ public final class ClusterConnection implements AutoCloseable {
         return connection.renamed(name);
     }
 
-    /// Sets the name that plans and backups use from now on. Does not save it. Not API.
+    /// Sets the name that plans and backups use from now on. Does not save it.
     public void rename(String saved) {
         name = saved;
     }
 
-    /// Returns the settings with the certificate that the cluster has now. Not API.
+    /// Returns the settings with the certificate that the cluster has now.
     public SavedConnection current() {
         return current.renamed(name);
     }
@@ -117,7 +117,7 @@ public final class ClusterConnection implements AutoCloseable {
         return server.isTrusted();
     }
 
-    /// Returns the route with which the connection was opened. Not API.
+    /// Returns the route with which the connection was opened.
     public Route route() {
         return route;
     }
@@ -127,17 +127,17 @@ public final class ClusterConnection implements AutoCloseable {
     }
 
     /// Returns one line with which a child process of the same build connects as this connection
-    /// does. It holds the decrypted client key, so send it only through a pipe. Not API.
+    /// does. It holds the decrypted client key, so send it only through a pipe.
     public String handover() {
         return Handover.write(current.at(client.endpoints()), route, identity, logins);
     }
 
-    /// Opens a client from a [#handover], and sends nothing yet. Not API.
+    /// Opens a client from a [#handover], and sends nothing yet.
     public static ServerClient takeOver(String handover) {
         return Handover.open(handover);
     }
 
-    /// Returns the reports of what the console does through this connection. Not API.
+    /// Returns the reports of what the console does through this connection.
     public WorkEvents workEvents() {
         return workEvents;
     }

@@ -41,8 +41,7 @@ public final class CommandLineLogin {
                 : connector.open(connection);
     }
 
-    /// Decrypts those keys that the passphrase fits. Reads the file once, as it may be a pipe. Not
-    /// API.
+    /// Decrypts those keys that the passphrase fits. Reads the file once, as it may be a pipe.
     public void unlockAll(List<SavedConnection> connections, Path file) throws LoginException {
         var passphrase = passphrase(file);
         for (var connection : connections) {

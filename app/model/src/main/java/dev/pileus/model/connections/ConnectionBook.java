@@ -69,7 +69,7 @@ public final class ConnectionBook {
         return Stream.concat(damaged.stream(), ofEntries).toList();
     }
 
-    /// Returns why entries cannot be used, by their names or else by that of the file. Not API.
+    /// Returns why entries cannot be used, by their names or else by that of the file.
     public synchronized Map<String, Phrase> faults() {
         var faults = new LinkedHashMap<String, Phrase>();
         var fileName = String.valueOf(file.file.getFileName());
@@ -104,13 +104,13 @@ public final class ConnectionBook {
         return connections.stream().filter(each -> each.endpoints().contains(endpoint)).findFirst();
     }
 
-    /// Returns the route of a connection; the environment's if it is not saved. Not API.
+    /// Returns the route of a connection; the environment's if it is not saved.
     public synchronized Route route(SavedConnection connection) {
         return Route.impliedBy(connection.endpoints().getFirst())
                 .orElseGet(() -> RouteEntry.find(entries, connection));
     }
 
-    /// Changes the route of a saved connection, from its next opening on. Not API.
+    /// Changes the route of a saved connection, from its next opening on.
     ///
     /// @return false if there is no such connection
     public synchronized boolean route(String name, Route route) throws IOException {

@@ -34,7 +34,7 @@ public final class ConnectionNames {
     }
 
     /// Returns `shown` if the cluster is saved under that name, which it may have got after it was
-    /// opened; otherwise the [#proposed] name. Not API.
+    /// opened; otherwise the [#proposed] name.
     public String current(ClusterConnection cluster, String shown) {
         return book.named(shown)
                 .filter(saved -> isSameCluster(saved, cluster.withLearnedAddresses()))
@@ -70,13 +70,13 @@ public final class ConnectionNames {
         return !sameCertificate && !book.route(saved).equals(route);
     }
 
-    /// Returns whether two connections share an address, and a route or a certificate. Not API.
+    /// Returns whether two connections share an address, and a route or a certificate.
     public boolean isSameCluster(SavedConnection one, SavedConnection other) {
         return !Collections.disjoint(one.endpoints(), other.endpoints())
                 && !isOnAnotherNetwork(one, other, book.route(other));
     }
 
-    /// Returns whether a saved connection leads to the same cluster. Not API.
+    /// Returns whether a saved connection leads to the same cluster.
     public boolean isSaved(SavedConnection connection) {
         return book.connections().stream().anyMatch(saved -> isSameCluster(saved, connection));
     }

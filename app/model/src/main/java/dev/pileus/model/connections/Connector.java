@@ -78,12 +78,12 @@ public final class Connector {
         chosen = Optional.of(route);
     }
 
-    /// Returns a connector that takes this route instead of the saved ones. Not API.
+    /// Returns a connector that takes this route instead of the saved ones.
     public Connector via(Route route) {
         return new Connector(this, route);
     }
 
-    /// Returns the route that a connection would take. The address of a socket decides it. Not API.
+    /// Returns the route that a connection would take. The address of a socket decides it.
     public Route route(SavedConnection connection) {
         var first = connection.endpoints().getFirst();
         return Route.impliedBy(first)

@@ -51,7 +51,7 @@ public final class DiskTraffic {
     }
 
     /// Creates the meter for an instance, or for all instances on a member, of which it also
-    /// measures the network traffic. Not API.
+    /// measures the network traffic.
     public static DiskTraffic of(Subject subject, ServerApi server, InstantSource time) {
         var project = subject instanceof Entity.Member ? "" : subject.project();
         return new DiskTraffic(subject, member -> server.server().metrics(member, project), time);

@@ -46,7 +46,7 @@ public record UsageCurves(
         return of(figures, samples, span, now, UsageSeries.LONGEST_STEP);
     }
 
-    /// Computes the lines with a gap between samples more than `longestStep` apart. Not API.
+    /// Computes the lines with a gap between samples more than `longestStep` apart.
     public static UsageCurves of(
             List<Figure> figures,
             List<UsageSample> samples,

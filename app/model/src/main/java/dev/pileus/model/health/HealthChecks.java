@@ -66,12 +66,12 @@ public final class HealthChecks {
         return ReleasedReports.report(assess(image, survey, now));
     }
 
-    /// Returns every check, in the order in which they run. Not API.
+    /// Returns every check, in the order in which they run.
     public static List<CheckId> ids() {
         return CheckRegistry.ALL.stream().map(CheckRegistry.Entry::id).toList();
     }
 
-    /// Does what `check` does, with each check under its own code. Not API.
+    /// Does what `check` does, with each check under its own code.
     public static Assessment assess(ClusterConnection connection, InstantSource time)
             throws InterruptedException {
 
@@ -80,7 +80,7 @@ public final class HealthChecks {
         return assess(api, image, CephSurvey.take(connection.cephServices(), image, time), time);
     }
 
-    /// Does what `check` does, with each check under its own code. Not API.
+    /// Does what `check` does, with each check under its own code.
     public static Assessment assess(
             ServerApi api, ClusterImage image, CephSurvey ceph, InstantSource time)
             throws InterruptedException {
@@ -88,7 +88,7 @@ public final class HealthChecks {
         return assess(image, survey.with(ceph), time.instant());
     }
 
-    /// Does what [#evaluate] does, with each check under its own code. Not API.
+    /// Does what [#evaluate] does, with each check under its own code.
     public static Assessment assess(ClusterImage image, HealthSurvey survey, Instant now) {
         var findings = new ArrayList<CheckFinding>();
         var unchecked = new ArrayList<Assessment.Skipped>();

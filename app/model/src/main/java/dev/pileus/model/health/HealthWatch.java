@@ -124,7 +124,7 @@ public final class HealthWatch implements AutoCloseable {
         };
     }
 
-    /// Starts the continuous health checks, each under its own code. Not API.
+    /// Starts the continuous health checks, each under its own code.
     public static HealthWatch assess(
             ServerApi api,
             Function<ClusterImage, CephSurvey> ceph,

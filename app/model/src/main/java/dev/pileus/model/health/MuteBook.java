@@ -58,7 +58,7 @@ public final class MuteBook {
         return ReleasedReports.report(applyTo(ReleasedReports.assessment(report)));
     }
 
-    /// Does what [#apply] does, for any check. Not API.
+    /// Does what [#apply] does, for any check.
     public Assessment applyTo(Assessment report) {
         List<Mute> stored = List.of();
         try {
@@ -81,7 +81,7 @@ public final class MuteBook {
         add(findings.stream().map(CheckFinding::of).toList(), now, until);
     }
 
-    /// Does what [#mute] does, for any check. Not API.
+    /// Does what [#mute] does, for any check.
     public void add(Collection<CheckFinding> findings, Instant now, Instant until)
             throws IOException {
         replace(findings, findings.stream().map(one -> Mute.of(one, now, until)).toList());
@@ -94,7 +94,7 @@ public final class MuteBook {
         remove(findings.stream().map(CheckFinding::of).toList());
     }
 
-    /// Does what [#unmute] does, for any check. Not API.
+    /// Does what [#unmute] does, for any check.
     public void remove(Collection<CheckFinding> findings) throws IOException {
         replace(findings, List.of());
     }

@@ -94,7 +94,7 @@ public final class HistoryStore {
         return List.copyOf(found);
     }
 
-    /// Returns the newest entries about one subject, newest first. Not API.
+    /// Returns the newest entries about one subject, newest first.
     public List<RecordedEntry> about(HistorySubject subject, int most) throws HistoryFault {
         return read(database -> EntryTable.about(database, subject, most)).orElse(List.of());
     }

@@ -100,7 +100,7 @@ public record SafeToReboot(Answer answer, List<Ground> grounds, QuorumForecast q
         return verdict(image, member).released();
     }
 
-    /// Returns the verdict with the answer of each service. Not API.
+    /// Returns the verdict with the answer of each service.
     public static MemberVerdict verdict(ClusterImage image, String member) {
         return ReleasedForecasts.encode(RebootReader.read(image, member));
     }

@@ -64,7 +64,7 @@ public final class RollingRunner implements RollingControl {
                 store, cluster, new ShellHosts(connection.route()), time, ShellHosts::thisUser);
     }
 
-    /// Returns the saved settings of a connection's hosts, and the way to ask them. Not API.
+    /// Returns the saved settings of a connection's hosts, and the way to ask them.
     public static HostInquiry hosts(
             ClusterConnection connection, Path directory, InstantSource time) {
         return new SavedHosts(connection, RunStore.of(directory, connection), time);

@@ -82,7 +82,7 @@ public final class LiveCluster implements AutoCloseable {
         return watch;
     }
 
-    /// Returns the sink for the console's own observations. Not API.
+    /// Returns the sink for the console's own observations.
     public ObservationSink observations() {
         return value -> holder.change(draft -> draft.observe(value));
     }

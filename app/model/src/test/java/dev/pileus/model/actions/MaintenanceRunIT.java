@@ -102,11 +102,18 @@ class MaintenanceRunIT {
                 var plan = evacuation(server, "m1");
                 var seen = ConcurrentHashMap.<Stage>newKeySet();
                 live.subscribe(update ->
-                        seen.addAll(MaintenanceProgress.of(ReleasedForecasts.decode(plan), update.image()).stages().values()));
+                        seen.addAll(
+                                MaintenanceProgress.of(
+                                                ReleasedForecasts.decode(plan), update.image())
+                                        .stages()
+                                        .values()));
                 wentAsPlanned(new MaintenanceRun(server).carryOut(plan));
 
                 await().atMost(TIMEOUT)
-                        .until(() -> MaintenanceProgress.of(ReleasedForecasts.decode(plan), live.image()).done() == 3);
+                        .until(() ->
+                                MaintenanceProgress.of(ReleasedForecasts.decode(plan), live.image())
+                                                .done()
+                                        == 3);
                 assertThat(seen).contains(Stage.WAITING, Stage.MOVING, Stage.DONE);
             } finally {
                 cluster.tidy();

@@ -50,7 +50,8 @@ class PlanProgressTest {
                         .evacuating("m1", "Stopping \"b\" in project \"default\"")
                         .image();
 
-        assertThat(MaintenanceProgress.of(ReleasedForecasts.decode(PLAN), image).stages()).containsEntry(key("a"), Stage.DONE);
+        assertThat(MaintenanceProgress.of(ReleasedForecasts.decode(PLAN), image).stages())
+                .containsEntry(key("a"), Stage.DONE);
     }
 
     /// Large members handle several instances at once.
@@ -61,7 +62,8 @@ class PlanProgressTest {
                         .evacuating("m1", "Stopping \"b\" in project \"default\"")
                         .image();
 
-        assertThat(MaintenanceProgress.of(ReleasedForecasts.decode(PLAN), image).stages()).containsEntry(key("a"), Stage.MOVING);
+        assertThat(MaintenanceProgress.of(ReleasedForecasts.decode(PLAN), image).stages())
+                .containsEntry(key("a"), Stage.MOVING);
     }
 
     @Test
@@ -73,7 +75,8 @@ class PlanProgressTest {
                         Map.entry(key("a"), Stage.DONE),
                         Map.entry(key("b"), Stage.WAITING),
                         Map.entry(key("c"), Stage.WAITING));
-        assertThat(MaintenanceProgress.of(ReleasedForecasts.decode(PLAN), image).done()).isEqualTo(1);
+        assertThat(MaintenanceProgress.of(ReleasedForecasts.decode(PLAN), image).done())
+                .isEqualTo(1);
     }
 
     private static Scene scene() {

@@ -85,14 +85,15 @@ class CopyRequestIT {
         cluster.launch("web", "m2", "-c", "user.stage=before");
         write(cluster, "before");
         try (var console = new LiveRequests(Peers.overSocket(cluster, "m1"))) {
-            StepContext.detached(console.client).finish(
-                    console.client
-                            .instances()
-                            .snapshot(
-                                    "default",
-                                    "web",
-                                    new InstanceSnapshot.NewSnapshot("s1", false, null)),
-                    LiveRequests.TIMEOUT);
+            StepContext.detached(console.client)
+                    .finish(
+                            console.client
+                                    .instances()
+                                    .snapshot(
+                                            "default",
+                                            "web",
+                                            new InstanceSnapshot.NewSnapshot("s1", false, null)),
+                            LiveRequests.TIMEOUT);
             write(cluster, "after");
             cluster.client("config", "set", "web", "user.stage=after");
             publish(cluster, console);

@@ -1,4 +1,4 @@
-/// The nodes that features share. Not API.
+/// The nodes that features share.
 @NullMarked
 package dev.pileus.desktop.theme.internal;
 

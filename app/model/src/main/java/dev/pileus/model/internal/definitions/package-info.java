@@ -1,4 +1,4 @@
-/// The plans that create and delete resources of the registered kinds. Not API.
+/// The plans that create and delete resources of the registered kinds.
 @NullMarked
 package dev.pileus.model.internal.definitions;
 

@@ -1,4 +1,4 @@
-/// The expected results that several features share: of instances, members and votes. Not API.
+/// The expected results that several features share: of instances, members and votes.
 @NullMarked
 package dev.pileus.model.internal.expected;
 

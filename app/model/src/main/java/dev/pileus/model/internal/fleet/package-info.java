@@ -1,4 +1,4 @@
-/// The health of all known clusters, for the window and for `pileus check`. Not API.
+/// The health of all known clusters, for the window and for `pileus check`.
 @NullMarked
 package dev.pileus.model.internal.fleet;
 

@@ -1,4 +1,4 @@
-/// The history entries of the console's own work. Not API.
+/// The history entries of the console's own work.
 @NullMarked
 package dev.pileus.model.internal.history;
 

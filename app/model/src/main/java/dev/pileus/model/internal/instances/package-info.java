@@ -1,4 +1,4 @@
-/// Transfers of files to and from instances. Not API.
+/// Transfers of files to and from instances.
 @NullMarked
 package dev.pileus.model.internal.instances;
 

@@ -1,4 +1,4 @@
-/// Stops instances for all features. Not API.
+/// Stops instances for all features.
 @NullMarked
 package dev.pileus.model.internal.power;
 

@@ -1,4 +1,4 @@
-/// Reads the expected results of a plan back from the server. Knows no feature. Not API.
+/// Reads the expected results of a plan back from the server. Knows no feature.
 @NullMarked
 package dev.pileus.model.internal.readback;
 

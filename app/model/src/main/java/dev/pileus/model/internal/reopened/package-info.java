@@ -1,4 +1,4 @@
-/// Tells what a plan is, also if it comes from a plan file. Not API.
+/// Tells what a plan is, also if it comes from a plan file.
 @NullMarked
 package dev.pileus.model.internal.reopened;
 

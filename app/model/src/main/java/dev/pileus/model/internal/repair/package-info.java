@@ -1,4 +1,4 @@
-/// Support for host commands that is not part of the released API.
+/// Support for the commands that run on hosts.
 @NullMarked
 package dev.pileus.model.internal.repair;
 

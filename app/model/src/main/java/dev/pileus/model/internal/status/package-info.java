@@ -1,4 +1,4 @@
-/// The states that the views share. Not API.
+/// The states that the views share.
 @NullMarked
 package dev.pileus.model.internal.status;
 

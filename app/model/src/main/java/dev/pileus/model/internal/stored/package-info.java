@@ -1,4 +1,4 @@
-/// The postconditions that an object exists, is gone, or has the values that were sent. Not API.
+/// The postconditions that an object exists, is gone, or has the values that were sent.
 @NullMarked
 package dev.pileus.model.internal.stored;
 

@@ -1,4 +1,4 @@
-/// Texts that several features share. Not API.
+/// Texts that several features share.
 @NullMarked
 package dev.pileus.model.internal.text;
 

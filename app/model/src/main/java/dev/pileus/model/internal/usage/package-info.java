@@ -1,5 +1,5 @@
 /// The usage of instances and members over time, from the console's own readings or from a
-/// Prometheus. Not API.
+/// Prometheus.
 @NullMarked
 package dev.pileus.model.internal.usage;
 

@@ -1,4 +1,4 @@
-/// What runs on the members' hosts beside the daemon, and whether it can spare them. Not API.
+/// What runs on the members' hosts beside the daemon, and whether it can spare them.
 @NullMarked
 package dev.pileus.model.services.internal;
 

@@ -1,4 +1,4 @@
-/// The SFTP endpoint of instances. Not API.
+/// The SFTP endpoint of instances.
 @NullMarked
 package dev.pileus.client.internal.sftp;
 

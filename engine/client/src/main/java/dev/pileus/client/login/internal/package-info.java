@@ -1,4 +1,4 @@
-/// Single sign-on with OpenID Connect: the device flow, the token store and refreshing. Not API.
+/// Single sign-on with OpenID Connect: the device flow, the token store and refreshing.
 @NullMarked
 package dev.pileus.client.login.internal;
 

@@ -1,4 +1,4 @@
-/// Pauses or stops instances around a piece of work, and always gives them back. Not API.
+/// Pauses or stops instances around a piece of work, and always gives them back.
 ///
 /// Three parties can resume an instance: the run itself (`Interruption`), its child process if the
 /// run is killed (`Watchdog`), and any later run if the computer or its link dies (`PauseMark`).

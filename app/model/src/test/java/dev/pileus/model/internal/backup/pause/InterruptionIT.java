@@ -139,7 +139,8 @@ class InterruptionIT {
         try {
             var mark = PauseMark.own(web(api), false, Instant.now(), LONG);
             var freeze = new InstanceStateChange("freeze", -1, false, false);
-            StepContext.detached(api).finish(api.instances().change("default", "web", freeze), LONG);
+            StepContext.detached(api)
+                    .finish(api.instances().change("default", "web", freeze), LONG);
             var left = new Obligation(WEB, Obligation.Stage.ANSWERED, mark);
             watchdog.tell(new Watchdog.Message(WEB, left, Duration.ZERO));
             await().atMost(LONG).until(() -> web(api).isRunning());
