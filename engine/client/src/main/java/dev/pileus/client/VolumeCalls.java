@@ -273,6 +273,17 @@ public final class VolumeCalls {
         return calls.send(creation.body(copy)).accepted();
     }
 
+    /// Renames a volume. Incus and LXD change the devices that attach it; our engine refuses an
+    /// attached one.
+    ///
+    /// @param member that holds the volume; empty in a shared pool
+    public void rename(String project, String pool, String member, String name, String newName) {
+        calls.changeOnHosts(
+                volume("POST", project, pool, name)
+                        .query("target", member)
+                        .body(Map.of("name", newName)));
+    }
+
     /// Deletes a volume on the member that holds it.
     public void delete(String pool, StorageVolume volume) {
         calls.changeOnHosts(

@@ -32,7 +32,7 @@ import tools.jackson.core.JacksonException;
 /// user's, nor that of a run into another store. The caller holds the store's lock.
 ///
 /// @param cluster the fingerprint of the cluster's certificate
-record StagedExports(BackupStore store, ServerApi api, String cluster, InstantSource time) {
+public record StagedExports(BackupStore store, ServerApi api, String cluster, InstantSource time) {
     private static final int VERSION = 1;
     private static final Pattern SNAPSHOT = Pattern.compile("pileus-backup-[0-9a-f]{12}");
     private static final Pattern NOTE =
@@ -78,7 +78,7 @@ record StagedExports(BackupStore store, ServerApi api, String cluster, InstantSo
     }
 
     /// Returns whether a snapshot is of a run into any store.
-    static boolean isTemporarySnapshot(String name) {
+    public static boolean isTemporarySnapshot(String name) {
         return SNAPSHOT.matcher(name).matches();
     }
 
