@@ -99,13 +99,19 @@ record JoinSite(RealCluster cluster, Path home) {
         return pileus(status, "apply --yes --acknowledge " + planFile());
     }
 
+    /// Applies the plan in the background, and returns once it has reached a gate or has ended.
+    CompletableFuture<String> applyUntil(int status, GateProxy.Gate gate) {
+        var applied =
+                CompletableFuture.supplyAsync(() -> apply(status), Thread::startVirtualThread);
+        await("the request").atMost(PATIENCE).until(() -> gate.isReached() || applied.isDone());
+        return applied;
+    }
+
     /// Applies the plan, and runs an action after all checks, just before the server receives its
     /// join.
     String applyWithBeforeJoin(int status, GateProxy server, Runnable action) {
         var gate = server.hold("^PUT /1.0/cluster ");
-        var applied =
-                CompletableFuture.supplyAsync(() -> apply(status), Thread::startVirtualThread);
-        await("the join").atMost(PATIENCE).until(() -> gate.isReached() || applied.isDone());
+        var applied = applyUntil(status, gate);
         if (gate.isReached()) {
             action.run();
         }

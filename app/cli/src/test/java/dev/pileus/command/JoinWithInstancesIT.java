@@ -19,6 +19,7 @@ import dev.pileus.testkit.SshBastion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,6 +59,66 @@ class JoinWithInstancesIT {
     void onOurEngine() throws IOException {
         try (var cluster = PileusCluster.start(OPTIONS)) {
             joins(cluster);
+        }
+    }
+
+    /// The stock client knows no claim, and joins while the clean-up is starting an instance.
+    @Test
+    @RealIncus
+    void aCleanupDeletesNothingThroughAServerThatHasJoinedMeanwhile() throws IOException {
+        try (var cluster = IncusCluster.start(OPTIONS)) {
+            var site = new JoinSite(cluster, home);
+            site.createNetwork("unused", "", "ipv4.address=10.79.0.1/24 ipv6.address=none");
+            site.client("project create spare");
+            site.client("storage create reserve dir --target m1");
+            site.client("storage create reserve dir");
+            site.client("config set user.site=north");
+            site.client("image export busybox " + site.folder("image"));
+            var address = cluster.startNewcomer("lone").hostAndPort();
+            onServer(
+                    site,
+                    "storage create default dir",
+                    "image import " + image(site) + " --alias busybox",
+                    "profile set default security.privileged=true",
+                    "profile device add default root disk path=/ pool=default",
+                    "launch busybox web");
+            try (var server = new GateProxy(home.resolve("server"), cluster.socket("lone"))) {
+                site.plan(
+                        0,
+                        "join lone --address %s --server unix:%s/server".formatted(address, home));
+                var join = server.hold("^PUT /1.0/cluster ");
+                var applied = site.applyUntil(1, join);
+
+                var other = new JoinSite(cluster, Files.createDirectory(home.resolve("other")));
+                other.plan(0, "join lone --server " + site.socket("lone"));
+                assertThat(other.apply(1)).contains("Another console is joining the server");
+                assertThat(site.client("cluster list-tokens -f csv")).contains("lone");
+
+                var token = cluster.joinToken("lone");
+                var start = server.hold("^GET /1.0/instances/web");
+                join.pass();
+                await("the clean-up").atMost(JoinSite.PATIENCE).until(start::isReached);
+                Command.of(cluster.clientProgram().toString(), "admin", "init", "--preseed")
+                        .in(
+                                Map.of(
+                                        "INCUS_SOCKET",
+                                        cluster.socket("lone").toString(),
+                                        "INCUS_CONF",
+                                        site.folder("client")))
+                        .reading(
+                                "cluster: {enabled: true, server_address: '%s', cluster_token: '%s'}"
+                                        .formatted(address, token))
+                        .output();
+                start.pass();
+                assertThat(applied.join()).contains("Another client is joining the server");
+
+                assertThat(site.client("project list -f csv -c n")).contains("spare");
+                assertThat(site.client("storage list -f csv -c n")).contains("reserve");
+                assertThat(site.client("network list -f csv -c n")).contains("unused");
+                assertThat(site.client("config get user.site")).isEqualTo("north");
+                site.apply(0);
+            }
+            assertThat(site.client("list -f csv -c nsL")).isEqualTo("web,RUNNING,lone");
         }
     }
 
@@ -102,6 +163,7 @@ class JoinWithInstancesIT {
                         .isEqualTo("kept");
             }
             assertThat(site.trust()).containsExactly("m1");
+            assertThat(site.clientAt("lone", "profile list -f csv")).doesNotContain("pileus");
 
             site.client("profile unset default security.privileged --project team");
             site.client("project delete team");
@@ -145,7 +207,6 @@ class JoinWithInstancesIT {
     }
 
     private static void populate(JoinSite site) {
-        var image = Command.of("find", site.folder("image"), "-type", "f").output();
         onServer(
                 site,
                 "storage create default dir",
@@ -153,7 +214,7 @@ class JoinWithInstancesIT {
                 "storage volume create extra stray",
                 "storage volume create default data user.kept=yes",
                 "network create lan ipv4.address=10.78.0.1/24 ipv6.address=none",
-                "image import " + image + " --alias busybox",
+                "image import " + image(site) + " --alias busybox",
                 "profile set default security.privileged=true user.own=yes",
                 "profile device add default root disk path=/ pool=default",
                 "profile create wired",
@@ -168,6 +229,10 @@ class JoinWithInstancesIT {
                 "profile remove web retired",
                 "storage volume attach default data web data /data");
         site.cluster().clientAt("lone", "exec", "web", "--", "sh", "-c", "echo kept > /data/note");
+    }
+
+    private static String image(JoinSite site) {
+        return Command.of("find", site.folder("image"), "-type", "f").output();
     }
 
     private static void onServer(JoinSite site, String... lines) {

@@ -20,6 +20,7 @@ import dev.pileus.model.internal.join.run.JoinIntent;
 import dev.pileus.model.internal.join.run.JoinJournal;
 import dev.pileus.model.internal.join.run.JoinRun;
 import dev.pileus.model.internal.join.run.MembershipTasks;
+import dev.pileus.model.internal.join.run.ServerClaim;
 import dev.pileus.model.internal.planning.Identifying;
 import dev.pileus.model.internal.planning.Resuming;
 import dev.pileus.model.rolling.MemberRun.Step;
@@ -361,6 +362,7 @@ public record MembershipPlan(
                                                     outcome.states().get(step)))
                             .map(MembershipSteps::id)
                             .toList());
+            new ServerClaim(work.orElseThrow()).release();
         }
         return outcome;
     }

@@ -15,6 +15,7 @@ import dev.pileus.model.internal.join.run.JoinJournal.Stage;
 import dev.pileus.model.internal.join.run.JoinRun;
 import dev.pileus.model.internal.join.run.MembershipTasks;
 import dev.pileus.model.internal.join.run.PoolAdoption;
+import dev.pileus.model.internal.join.run.ServerClaim;
 import dev.pileus.model.internal.join.run.ServerJoin;
 import dev.pileus.model.internal.join.server.OwnKeys;
 import dev.pileus.model.internal.readback.ResultFinding;
@@ -207,8 +208,8 @@ record MembershipSteps(JoinRun run) {
         return run.intent().name();
     }
 
-    /// Reads the archives, repeats all checks, and saves the intent. The plan may have been open
-    /// for long, and a disk may have been filled or detached meanwhile.
+    /// Reads the archives, claims the server, repeats all checks, and saves the intent. The plan
+    /// may have been open for long, and a disk may have been filled or detached meanwhile.
     ///
     /// @param identities those of the plan that the user has accepted
     private record Begin(MembershipRequest request, JoinRun run, List<String> identities)
@@ -216,6 +217,7 @@ record MembershipSteps(JoinRun run) {
         @Override
         public void run(StepContext context) {
             archives(run).forEach(archive -> archive.verify(context));
+            new ServerClaim(run).take();
             var again = request.read(run.sources(), run.cluster());
             if (!again.obstacles().isEmpty()) {
                 throw new FailedException(again.obstacles().getFirst().sentences());

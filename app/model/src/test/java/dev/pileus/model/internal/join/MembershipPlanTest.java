@@ -25,7 +25,9 @@ class MembershipPlanTest {
                         List.of(),
                         List.of());
         var earlier =
-                Optional.of(new JoinJournal.Entry(1, JoinJournal.Stage.JOINING, intent, Set.of()));
+                Optional.of(
+                        new JoinJournal.Entry(
+                                1, JoinJournal.Stage.JOINING, intent, Set.of(), null));
         var checks = List.of(Topic.of("server").obstacle("halfJoined", "m3"));
         var same = MembershipRequest.continuing(intent);
         var other = new MembershipRequest.Join(JoinScene.target(), "", List.of());

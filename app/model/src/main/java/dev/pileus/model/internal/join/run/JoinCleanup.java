@@ -1,11 +1,11 @@
 package dev.pileus.model.internal.join.run;
 
-import dev.pileus.api.Network;
 import dev.pileus.api.Project;
 import dev.pileus.api.StoragePool;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.internal.calls.Reads;
 import dev.pileus.model.internal.join.data.DataReturn;
 import dev.pileus.model.internal.join.server.OwnKeys;
 import dev.pileus.model.internal.join.server.ServerSurvey;
@@ -17,56 +17,41 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Takes back what a failed join has made, on both sides. The components are the names that the
-/// server had just before it.
-///
-/// @param settings the keys of the server's configuration
-record JoinCleanup(
-        JoinRun run,
-        Set<String> pools,
-        Set<String> networks,
-        Set<String> projects,
-        Set<String> settings) {
+/// Takes back, on both sides, what the journal says that a failed join has made. Through a member,
+/// the same requests would delete the cluster's own objects. The [ServerClaim] keeps other consoles
+/// from joining the server meanwhile, and a check before each request notices any other client.
+record JoinCleanup(JoinRun run, ServerApi server) {
     private static final Logger LOG = LoggerFactory.getLogger(JoinCleanup.class);
-
-    static JoinCleanup before(JoinRun run, ServerApi server) {
-        return new JoinCleanup(
-                run,
-                server.storagePools().list().stream()
-                        .map(StoragePool::name)
-                        .collect(Collectors.toSet()),
-                managedNetworks(server),
-                server.projects().list().stream().map(Project::name).collect(Collectors.toSet()),
-                server.server().get().config().keySet());
-    }
 
     /// Cleans up, and returns the sentences that tell what is left.
     List<Phrase> afterFailure(StepContext there) {
         try {
+            requireNoJoin();
+            boolean standalone = isStandalone();
             if (run.listed().isPresent()) {
                 return List.of(Phrase.of("joining.cleanup.listed", run.name()));
             }
-            boolean standalone =
-                    run.intent().target().server().isStandalone(there.server().server().get());
-            var unstarted =
-                    standalone && run.intent().hasOwnDatabase()
-                            ? startAgain(there)
-                            : List.<Phrase>of();
-            inCluster();
             if (!standalone) {
+                inCluster();
                 return List.of(
                         Phrase.of("joining.check.halfJoined", run.name()),
                         Phrase.of("joining.check.halfJoined.advice"));
             }
-            var told = new ArrayList<>(List.of(Phrase.of("joining.cleanup.done")));
-            told.addAll(onServer(there.server()));
+            var unstarted = run.intent().hasOwnDatabase() ? startAgain(there) : List.<Phrase>of();
+            var told = new ArrayList<Phrase>();
+            var additions = run.journal().read().map(JoinJournal.Entry::additions);
+            if (additions.isPresent()) {
+                inCluster();
+                told.add(Phrase.of("joining.cleanup.done"));
+                told.addAll(onServer(additions.get()));
+            }
             told.addAll(unstarted);
             // The journal lets the next attempt start them.
             if (run.intent().hasOwnDatabase() && unstarted.isEmpty()) {
+                requireStandalone();
                 run.journal().close();
             }
             return told;
@@ -79,6 +64,7 @@ record JoinCleanup(
     private List<Phrase> startAgain(StepContext there) {
         var failures = new ArrayList<Phrase>();
         for (var data : run.intent().data().stream().filter(DataReturn::starts).toList()) {
+            requireStandalone();
             try {
                 there.run(new InstanceReturn.Start(data.item().key()));
             } catch (ClientException | FailedException failure) {
@@ -96,6 +82,7 @@ record JoinCleanup(
     /// nothing once a member has the name.
     void inCluster() {
         var cluster = run.sources().connection().api();
+        requireNoJoin();
         if (run.listed().isPresent()) {
             return;
         }
@@ -115,49 +102,72 @@ record JoinCleanup(
         }
     }
 
-    private List<Phrase> onServer(ServerApi server) {
-        var definitions = run.cluster().definitions();
-        var kept = new ArrayList<Phrase>();
-        for (var network : managedNetworks(server)) {
-            if (!networks.contains(network)
-                    && definitions.network(Project.DEFAULT, network).isPresent()) {
-                server.networks().delete(Project.DEFAULT, network);
+    private List<Phrase> onServer(JoinAdditions additions) {
+        for (var network : JoinAdditions.managedNetworks(server)) {
+            if (additions.networks().contains(network.name())) {
+                requireStandalone();
+                server.networks().delete(Project.DEFAULT, network.name());
             }
         }
         for (var project : server.projects().list()) {
-            if (!projects.contains(project.name())
-                    && definitions.project(project.name()).isPresent()) {
+            if (additions.projects().contains(project.name())) {
+                requireStandalone();
                 server.projects().delete(project.name());
             }
         }
+        var kept = new ArrayList<Phrase>();
         for (var pool : server.storagePools().list()) {
-            if (pools.contains(pool.name()) || definitions.pool(pool.name()).isEmpty()) {
+            if (!additions.pools().contains(pool.name())) {
                 continue;
             }
             if (run.cluster().capabilities().isShared(pool)) {
                 kept.add(Phrase.of("joining.cleanup.shared", pool.name()));
             } else if (wasEmpty(pool, run.intent().keys())) {
+                requireStandalone();
                 server.storagePools().delete(pool.name());
             } else {
                 kept.add(Phrase.of("joining.cleanup.kept", pool.name()));
             }
         }
-        unsetAdded(server);
+        unset(additions.settings());
         // Incus shows the settings that it has copied from the cluster only after a first change.
-        unsetAdded(server);
+        unset(additions.settings());
         return kept;
     }
 
-    private void unsetAdded(ServerApi server) {
+    private void unset(Set<String> settings) {
         var added = new HashMap<>(server.server().get().config());
-        added.keySet().removeAll(settings);
+        added.keySet().retainAll(settings);
         // A standalone server drops the connection at a change of these, which have no effect on
         // it.
         added.keySet()
                 .removeIf(key ->
                         key.startsWith("cluster.") && !key.equals(ServerSurvey.CLUSTER_ADDRESS));
         added.replaceAll((_, _) -> "");
+        requireStandalone();
         server.server().set(added);
+    }
+
+    /// Reads the operations first, so that a join which ends between the two readings is seen.
+    private void requireStandalone() {
+        if (JoinRun.isJoining(server) || !isStandalone()) {
+            throw overtaken();
+        }
+    }
+
+    /// Passes if the operations cannot be listed, as on a server whose join has broken off.
+    private void requireNoJoin() {
+        if (Reads.attempt(() -> JoinRun.isJoining(server)).orElse(false)) {
+            throw overtaken();
+        }
+    }
+
+    private boolean isStandalone() {
+        return run.intent().target().server().isStandalone(server.server().get());
+    }
+
+    private static FailedException overtaken() {
+        return new FailedException(Phrase.of("joining.run.overtaken"));
     }
 
     /// Returns whether deleting a pool that the join has created can delete nothing else. Servers
@@ -169,12 +179,5 @@ record JoinCleanup(
         return pool.status().equals(StoragePool.CREATED)
                 && (pool.driver().equals("dir")
                         || (onLoopFile && pool.driver().matches("btrfs|lvm|zfs")));
-    }
-
-    private static Set<String> managedNetworks(ServerApi server) {
-        return server.networks().list(Project.DEFAULT).stream()
-                .filter(Network::managed)
-                .map(Network::name)
-                .collect(Collectors.toSet());
     }
 }

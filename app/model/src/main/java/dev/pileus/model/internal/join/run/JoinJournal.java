@@ -2,6 +2,7 @@ package dev.pileus.model.internal.join.run;
 
 import dev.pileus.api.Json;
 import dev.pileus.base.internal.DurableFiles;
+import dev.pileus.base.internal.LimitedInput;
 import dev.pileus.base.internal.Sha256;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
@@ -21,8 +22,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
@@ -31,7 +34,7 @@ import tools.jackson.core.JacksonException;
 /// alone. Methods block, and throw a [FailedException] if the file cannot be used.
 public record JoinJournal(Path file) {
     private static final Logger LOG = LoggerFactory.getLogger(JoinJournal.class);
-    private static final int VERSION = 1;
+    private static final int VERSION = 2;
     private static final String SUFFIX = ".json";
 
     /// How far a run has come. Each step reads from the servers whether it is still needed.
@@ -48,7 +51,13 @@ public record JoinJournal(Path file) {
     /// The content of the file.
     ///
     /// @param finished the steps after the join that a failed run has completed
-    public record Entry(int version, Stage stage, JoinIntent intent, Set<String> finished) {
+    /// @param additions null unless this attempt has asked for the join; version 1 has none
+    public record Entry(
+            int version,
+            Stage stage,
+            JoinIntent intent,
+            Set<String> finished,
+            @Nullable JoinAdditions additions) {
         public Entry {
             finished = Set.copyOf(finished);
             Stream.of(stage, intent).forEach(Objects::requireNonNull);
@@ -83,7 +92,8 @@ public record JoinJournal(Path file) {
     public Optional<Entry> read() {
         try (var input = Files.newInputStream(file)) {
             var tree = Json.mapper().readTree(input);
-            if (tree.path("version").asInt(0) != VERSION) {
+            int version = tree.path("version").asInt(0);
+            if (version < 1 || version > VERSION) {
                 throw foreign();
             }
             return Optional.of(Json.mapper().treeToValue(tree, Entry.class));
@@ -97,7 +107,26 @@ public record JoinJournal(Path file) {
     }
 
     public void write(Stage stage, JoinIntent intent) {
-        write(new Entry(VERSION, stage, intent, Set.of()));
+        write(new Entry(VERSION, stage, intent, Set.of(), null));
+    }
+
+    /// Records that the server is about to be asked to join, and what that creates on it.
+    void beginJoin(JoinIntent intent, JoinAdditions additions) {
+        write(new Entry(VERSION, Stage.JOINING, intent, Set.of(), additions));
+    }
+
+    /// Returns the random ID that tells this console's runs for the member from those of other
+    /// consoles. It outlives the journal, so that a run which was given up blocks no later one.
+    String owner() {
+        var id = file.resolveSibling(file.getFileName() + ".owner");
+        try {
+            if (Files.notExists(id)) {
+                AtomicFile.write(id, UUID.randomUUID().toString());
+            }
+            return LimitedInput.smallText(id).strip();
+        } catch (IOException failure) {
+            throw unusable(failure);
+        }
     }
 
     /// Records completed steps, so that a later run does not start or restore again what the user
@@ -106,7 +135,7 @@ public record JoinJournal(Path file) {
         for (var entry : read().stream().toList()) {
             var all = new HashSet<>(entry.finished());
             all.addAll(steps);
-            write(new Entry(VERSION, entry.stage(), entry.intent(), all));
+            write(new Entry(VERSION, entry.stage(), entry.intent(), all, entry.additions()));
         }
     }
 

@@ -83,13 +83,15 @@ public record JoinRun(
     /// Waits for the end of a join that a killed console has left running on a server.
     public static void awaitEarlierJoin(JoiningServer server, Sources sources) {
         try (var opened = server.open(sources)) {
-            SETTLING.until(() ->
-                    !Reads.attempt(opened.api().operations()::list)
-                            .map(operations -> operations.stream().anyMatch(JoinRun::isRunningJoin))
-                            .orElse(false));
+            SETTLING.until(() -> !Reads.attempt(() -> isJoining(opened.api())).orElse(false));
         } catch (FailedException joined) {
             // Over the network, a server that has joined no longer opens with its own certificate.
         }
+    }
+
+    /// Returns whether a server is carrying out a join, whichever client has asked for it.
+    static boolean isJoining(ServerApi server) {
+        return server.operations().list().stream().anyMatch(JoinRun::isRunningJoin);
     }
 
     private static boolean isRunningJoin(Operation operation) {

@@ -1,8 +1,6 @@
 package dev.pileus.model.internal.join.run;
 
 import dev.pileus.api.MemberConfigKey;
-import dev.pileus.api.Network;
-import dev.pileus.api.StoragePool;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ClusterCalls.ClusterJoin;
@@ -11,8 +9,6 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.calls.Reads;
-import dev.pileus.model.internal.join.run.JoinJournal.Stage;
-import dev.pileus.model.internal.join.server.OwnKeys;
 import dev.pileus.model.internal.join.server.OwnKeys.Owner;
 import dev.pileus.model.internal.power.InstanceStop;
 import dev.pileus.model.internal.readback.Expecting;
@@ -47,7 +43,7 @@ public record ServerJoin(JoinRun run) implements ContextTask, Expecting {
     public void run(StepContext context) {
         try (var opened = run.openServer()) {
             var there = context.withServer(opened.api());
-            var cleanup = JoinCleanup.before(run, opened.api());
+            var cleanup = new JoinCleanup(run, opened.api());
             Optional<Phrase> failure;
             try {
                 stopInstances(there);
@@ -102,7 +98,8 @@ public record ServerJoin(JoinRun run) implements ContextTask, Expecting {
     /// Returns the server's words if it has given up. Without its answer the join may still
     /// succeed, so nothing may be cleaned up then.
     private Optional<Phrase> join(ServerApi cluster, ServerApi server, JoinCleanup cleanup) {
-        run.reach(Stage.JOINING);
+        var additions = JoinAdditions.read(run.cluster(), server);
+        run.journal().beginJoin(run.intent(), additions);
         JoinRun.SETTLING.run(
                 cleanup::inCluster, ClientException.class, ClientException::isOutcomeUnknown);
         var contact = cluster.server().get().environment();
@@ -115,7 +112,7 @@ public record ServerJoin(JoinRun run) implements ContextTask, Expecting {
                         address.toString(),
                         contact.certificate(),
                         token.encode(),
-                        memberConfig(cleanup));
+                        memberConfig(additions));
         try {
             if (server.cluster().join(request) instanceof Accepted.Running(var operation)
                     && new OperationWatch(server, operation).await(JOIN_TIMEOUT)
@@ -131,18 +128,11 @@ public record ServerJoin(JoinRun run) implements ContextTask, Expecting {
     }
 
     /// Leaves out the pools and networks that the server has: naming a key of one fails the join.
-    private List<MemberConfigKey> memberConfig(JoinCleanup present) {
+    private List<MemberConfigKey> memberConfig(JoinAdditions additions) {
         var keys = run.intent().keys();
-        var pools =
-                OwnKeys.pools(run.cluster()).stream()
-                        .map(StoragePool::name)
-                        .filter(name -> !present.pools().contains(name))
-                        .map(name -> keys.memberConfig(Owner.POOL, name));
+        var pools = additions.pools().stream().map(name -> keys.memberConfig(Owner.POOL, name));
         var networks =
-                OwnKeys.networks(run.cluster()).stream()
-                        .map(Network::name)
-                        .filter(name -> !present.networks().contains(name))
-                        .map(name -> keys.memberConfig(Owner.NETWORK, name));
+                additions.networks().stream().map(name -> keys.memberConfig(Owner.NETWORK, name));
         return Stream.concat(pools, networks).flatMap(List::stream).toList();
     }
 

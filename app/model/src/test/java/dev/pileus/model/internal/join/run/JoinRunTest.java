@@ -50,7 +50,8 @@ class JoinRunTest {
         journal().write(JoinJournal.Stage.REMOVED, intent);
         assertThat(JoinJournal.unfinished(home, CLUSTER))
                 .containsExactly(
-                        new JoinJournal.Entry(1, JoinJournal.Stage.REMOVED, intent, Set.of()));
+                        new JoinJournal.Entry(
+                                2, JoinJournal.Stage.REMOVED, intent, Set.of(), null));
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(journal().file())))
                 .isEqualTo("rw-------");
     }
@@ -60,7 +61,7 @@ class JoinRunTest {
             strings = {
                 "",
                 "{",
-                "{\"version\":2}",
+                "{\"version\":3}",
                 "{\"version\":1}",
                 "{\"version\":1,\"stage\":\"BEGUN\",\"intent\":{}}"
             })
