@@ -1,5 +1,6 @@
 package dev.pileus.command;
 
+import static dev.pileus.testkit.ReleasedJson.assertKept;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Json;
@@ -17,7 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
-import tools.jackson.databind.JsonNode;
 
 /// Opens the backups and the schedules of releases, without a cluster.
 class ReleasedBackupTest {
@@ -122,19 +122,5 @@ class ReleasedBackupTest {
             throws IOException {
         var then = Json.mapper().readTree(backup.files().readAll(file));
         assertKept(file, then, Json.mapper().valueToTree(read));
-    }
-
-    /// Asserts that every value is still there; objects may have gained fields.
-    private static void assertKept(String path, JsonNode then, JsonNode now) {
-        if (then.isObject()) {
-            then.forEachEntry((key, value) -> assertKept(path + "." + key, value, now.path(key)));
-        } else if (then.isArray()) {
-            assertThat(now.size()).as(path).isEqualTo(then.size());
-            for (var i = 0; i < then.size(); i++) {
-                assertKept(path + "." + i, then.get(i), now.path(i));
-            }
-        } else if (!then.isNull()) {
-            assertThat(now.toString()).as(path).isEqualTo(then.toString());
-        }
     }
 }

@@ -20,7 +20,7 @@ class ReleasedNamesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"92f43582", "e153f603"})
+    @ValueSource(strings = {"92f43582", "e153f603", "3ba9aa05"})
     void keepsTheNamesOfRequestsKindsAndTheirComponents(String release) throws IOException {
         assertThat(names())
                 .containsAll(

@@ -3,6 +3,7 @@ package dev.pileus.model.planfile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.yaml.YamlReader;
+import dev.pileus.model.internal.certificates.ClusterCertificateRequest;
 import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.internal.wiring.Contexts;
 import dev.pileus.model.internal.wiring.Requests;
@@ -27,8 +28,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Opens the plan files that a release saved with [ReleasedPlans].
 class ReleasedPlansTest {
+    private static final String SAVED_CERTIFICATE =
+            "be981166afed36e5108c487c7e36faacf277318f01699cbcbc0fae3a08118be2";
+
     static List<Path> files() throws IOException {
-        return filesOf("fde26e25", "92f43582", "e153f603");
+        return filesOf("fde26e25", "92f43582", "e153f603", "3ba9aa05");
     }
 
     static List<Path> filesOfTheSampleCluster() throws IOException {
@@ -60,12 +64,12 @@ class ReleasedPlansTest {
         var samples = new HashMap<String, RequestSamples.Sample>();
         RequestSamples.all(folder).forEach(sample -> samples.put(sample.name() + ".yaml", sample));
         return DynamicTest.stream(
-                filesOf("e153f603").stream(),
+                filesOf("e153f603", "3ba9aa05").stream(),
                 Path::toString,
                 path -> {
                     var sample =
                             Objects.requireNonNull(samples.get(String.valueOf(path.getFileName())));
-                    var file = relocated(path, folder);
+                    var file = relocated(path, folder, sample);
 
                     assertThat(Requests.of(file.request())).isEqualTo(sample.request());
                     assertApplies(
@@ -73,9 +77,18 @@ class ReleasedPlansTest {
                 });
     }
 
-    /// Opens a plan as if the files of its sample had been in another folder.
-    private static SavedPlan relocated(Path path, Path folder) throws IOException {
+    /// Opens a plan as if the files of its sample had been in another folder, and had held the
+    /// certificate that the sample has just generated.
+    private static SavedPlan relocated(Path path, Path folder, RequestSamples.Sample sample)
+            throws IOException {
         var text = Files.readString(path).replace(ReleasedPlans.SAMPLE_FOLDER, folder.toString());
+        if (sample.request() instanceof ClusterCertificateRequest request) {
+            var generated = request.fingerprint();
+            text =
+                    text.replace(SAVED_CERTIFICATE, generated)
+                            .replace(
+                                    SAVED_CERTIFICATE.substring(0, 12), generated.substring(0, 12));
+        }
         return (SavedPlan)
                 RequestMapping.read(YamlReader.read(text).get("plan"), PlanFormat.Version2.class);
     }
@@ -132,7 +145,7 @@ class ReleasedPlansTest {
                 .filteredOn(name -> !name.startsWith("entity."))
                 .isSubsetOf(saved);
         ResourceKinds.COLLECTIONS.forEach(kind -> saved.add(kind.descriptor().id()));
-        assertThat(Files.readAllLines(ReleasedPlans.INPUTS.resolve("e153f603/plan-names.txt")))
+        assertThat(Files.readAllLines(ReleasedPlans.INPUTS.resolve("3ba9aa05/plan-names.txt")))
                 .map(line -> line.split(" ", 2)[0])
                 .isSubsetOf(saved);
     }
