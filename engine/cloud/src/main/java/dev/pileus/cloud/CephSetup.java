@@ -10,26 +10,32 @@ public interface CephSetup {
     ///
     /// @param fsid the new cluster's id
     /// @param address this server's, in the public network
+    @RemoteName("CephSetup.bootstrap(String,String,String,Ceph)")
     CephAccess bootstrap(String fsid, String member, String address, CloudSpec.Ceph settings);
 
     /// Writes the configuration and keyrings of a cluster. Refuses to replace those of another.
+    @RemoteName("CephSetup.configure(CephAccess)")
     void configure(CephAccess access);
 
     /// Adds a monitor, a manager and a metadata server.
     ///
     /// @param address this server's, in the public network
+    @RemoteName("CephSetup.addControlDaemons(String,String)")
     void addControlDaemons(String member, String address);
 
     /// Creates and starts an OSD on a disk or loop file of this server.
     ///
     /// @param device the path that [HostSetup#claimDisk] has returned; empty for a loop file
+    @RemoteName("CephSetup.addOsd(String,DiskChoice,String)")
     void addOsd(String member, DiskChoice disk, String device);
 
     /// Starts `cloud serve` as a systemd unit.
+    @RemoteName("CephSetup.startService(String)")
     ServiceAddress startService(String address);
 
     /// Stops and disables the server's Ceph daemons, and deletes their files and the keyrings.
     /// Refuses while Ceph still needs one of them. `cloud serve` ends after it has answered.
+    @RemoteName("CephSetup.remove(String)")
     void remove(String member);
 
     /// The ID, monitor addresses, networks and admin key that a server needs to take part in a Ceph

@@ -9,52 +9,65 @@ import java.util.Optional;
 /// Calls that concern the cluster must go to a server that is a member.
 public interface DaemonSetup {
     /// Describes the daemon's cluster; empty if the daemon is standalone.
+    @RemoteName("DaemonSetup.cluster()")
     Optional<ClusterFacts> cluster();
 
     /// Makes the daemon listen on the given address, and bootstraps a new cluster with it as the
     /// first member.
+    @RemoteName("DaemonSetup.bootstrap(String,String)")
     void bootstrap(String name, String address);
 
     /// Issues a join token, and revokes earlier ones for that name.
+    @RemoteName("DaemonSetup.invite(String)")
     Invitation invite(String name);
 
     /// Revokes the join tokens issued for the given member name.
+    @RemoteName("DaemonSetup.revoke(String)")
     void revoke(String name);
 
     /// Joins the cluster that has issued the invitation.
     ///
     /// @param config the member's own keys of the cluster's pools and networks
+    @RemoteName("DaemonSetup.join(Invitation,String,List)")
     void join(Invitation invitation, String address, List<MemberConfigKey> config);
 
     /// Removes the entry of a member whose join broke off, and which is therefore not online.
     /// Refuses one that is online or has instances.
+    @RemoteName("DaemonSetup.forget(String)")
     void forget(String name);
 
     /// Sets a member's failure domain, unless that is empty, and adds keys to its configuration. An
     /// empty value removes the key.
+    @RemoteName("DaemonSetup.configureMember(String,String,Map)")
     void configureMember(String name, String failureDomain, Map<String, String> config);
 
     /// Defines a storage pool on each member, and creates it.
+    @RemoteName("DaemonSetup.createPool(Definition)")
     void createPool(Definition pool);
 
     /// Creates and deletes a custom volume on this member. The daemon must map an RBD image to
     /// format it, and mount a CephFS to create a directory.
     ///
     /// @param volume a name that only this set-up uses; a leftover of that name is deleted
+    @RemoteName("DaemonSetup.testPool(String,String)")
     void testPool(String pool, String volume);
 
     /// Defines a network on each member, and creates it.
+    @RemoteName("DaemonSetup.createNetwork(Definition)")
     void createNetwork(Definition network);
 
     /// Adds devices to the default profile, and keys to the server's configuration.
+    @RemoteName("DaemonSetup.setDefaults(Map,Map)")
     void setDefaults(Map<String, Map<String, String>> devices, Map<String, String> config);
 
     /// Adds a client certificate to the trust store, with full access.
     ///
     /// @param certificate in PEM format
+    @RemoteName("DaemonSetup.trust(String,String)")
     void trust(String name, String certificate);
 
     /// Returns a token with which one client gets full access.
+    @RemoteName("DaemonSetup.trustToken(String)")
     String trustToken(String name);
 
     /// The join token, member address and certificate with which a server joins a cluster.

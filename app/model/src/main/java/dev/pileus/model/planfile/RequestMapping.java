@@ -1,5 +1,6 @@
 package dev.pileus.model.planfile;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.yaml.YamlNode;
 import dev.pileus.model.internal.planning.OmittedIfEmpty;
 import dev.pileus.model.internal.planning.PlanRequest;
@@ -23,17 +24,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Converts requests to and from YAML by their declared types, so that a new request needs no code
 /// here. A record is a map of its components; a case of a sealed type is a map with one key, its
-/// name. Only the permitted subclasses and the types of registered kinds are ever created.
+/// [JsonTypeName]. Only the permitted subclasses and the types of registered kinds are ever
+/// created.
 final class RequestMapping {
     private static final Map<Class<?>, Function<YamlNode, Object>> SCALARS =
             Map.of(
@@ -85,7 +87,7 @@ final class RequestMapping {
             }
             case Record part when hasCases(raw) ->
                     Collections.singletonMap(
-                            typeName(raw, part.getClass()), write(part, part.getClass()));
+                            typeName(part.getClass()), write(part, part.getClass()));
             case Record part -> {
                 var map = new LinkedHashMap<String, @Nullable Object>();
                 for (var component : raw.getRecordComponents()) {
@@ -137,7 +139,7 @@ final class RequestMapping {
         }
         if (hasCases(raw)) {
             var name = String.join(", ", node.entries().keySet());
-            return read(node.get(name), named(name, cases(raw), one -> typeName(raw, one)));
+            return read(node.get(name), named(name, cases(raw), RequestMapping::typeName));
         }
         return raw.isRecord() ? record(node, raw) : scalar(raw).apply(node);
     }
@@ -224,32 +226,21 @@ final class RequestMapping {
 
     static String nameOf(Plannable request) {
         Object named = request instanceof Requests.View(var inner) ? inner : request;
-        return typeName(PlanRequest.class, named.getClass());
+        return typeName(named.getClass());
     }
 
-    /// Returns a type's name in plan files: `member.evacuate` for `MemberRequest.Evacuate`, and
-    /// `instance` for `Entity.Instance`.
-    static String typeName(Class<?> root, Class<?> type) {
-        var outer = type.getEnclosingClass();
-        return outer == null
-                ? words(type.getSimpleName().replaceFirst("(?<=.)(Request|Change)$", ""), "-")
-                : Stream.of(
-                                outer == root ? "" : typeName(root, outer),
-                                words(type.getSimpleName(), "-"))
-                        .filter(part -> !part.isEmpty())
-                        .collect(Collectors.joining("."));
+    /// Returns the name that a case declares for plan files, such as `member.evacuate`.
+    static String typeName(Class<?> type) {
+        var name = type.getAnnotation(JsonTypeName.class);
+        return Objects.requireNonNull(name, () -> type + " lacks @JsonTypeName").value();
     }
 
     static String key(RecordComponent component) {
-        return words(component.getName(), "_");
+        return component.getName().replaceAll("(?<=.)(?=[A-Z])", "_").toLowerCase(Locale.ROOT);
     }
 
     static String name(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
-    private static String words(String camelCase, String between) {
-        return camelCase.replaceAll("(?<=.)(?=[A-Z])", between).toLowerCase(Locale.ROOT);
     }
 
     static Class<?> raw(Type type) {

@@ -1,5 +1,6 @@
 package dev.pileus.model.request;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.model.access.ClientRestriction;
 import dev.pileus.model.access.ClientRevocation;
 import dev.pileus.model.access.ClientScope;
@@ -17,6 +18,7 @@ public sealed interface AccessRequest extends ChangeRequest {
     }
 
     /// Issues a token with which one client becomes trusted under this name.
+    @JsonTypeName("access.issue-token")
     record IssueToken(String name, ClientScope scope) implements AccessRequest {
 
         @Override
@@ -33,6 +35,7 @@ public sealed interface AccessRequest extends ChangeRequest {
     /// Revokes an unused trust token.
     ///
     /// @param operation the id of the operation that holds the token
+    @JsonTypeName("access.revoke-trust-token")
     record RevokeTrustToken(String operation, String name) implements AccessRequest {
 
         @Override
@@ -48,6 +51,7 @@ public sealed interface AccessRequest extends ChangeRequest {
 
     /// Changes the projects that a trusted client may use, unless its current scope differs from
     /// `before`.
+    @JsonTypeName("access.restrict-client")
     record RestrictClient(String fingerprint, ClientScope before, ClientScope after)
             implements AccessRequest {
 
@@ -66,6 +70,7 @@ public sealed interface AccessRequest extends ChangeRequest {
     }
 
     /// Removes a client from the trust store. The certificates of servers are refused.
+    @JsonTypeName("access.revoke-client")
     record RevokeClient(String fingerprint) implements AccessRequest {
 
         @Override

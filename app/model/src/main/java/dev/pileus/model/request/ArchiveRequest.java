@@ -1,5 +1,6 @@
 package dev.pileus.model.request;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.exports.ExportPlan;
 import dev.pileus.model.exports.ImportPlan;
@@ -12,6 +13,7 @@ public sealed interface ArchiveRequest extends ChangeRequest {
     /// Writes an instance or a custom volume to a file, compressed as the file's name says.
     ///
     /// @param replaces whether an existing file may be overwritten
+    @JsonTypeName("archive.export")
     record Export(Entity subject, Path file, boolean withSnapshots, boolean replaces)
             implements ArchiveRequest {
         @Override
@@ -27,6 +29,7 @@ public sealed interface ArchiveRequest extends ChangeRequest {
     ///
     /// @param pool empty for the pool that the archive names, or else that of the default profile
     /// @param member empty for the one that receives the request
+    @JsonTypeName("archive.import-instance")
     record ImportInstance(Entity.Instance subject, Path file, String pool, String member)
             implements ArchiveRequest {
         @Override
@@ -36,6 +39,7 @@ public sealed interface ArchiveRequest extends ChangeRequest {
     }
 
     /// Creates a custom volume from a file.
+    @JsonTypeName("archive.import-volume")
     record ImportVolume(Entity.Volume subject, Path file) implements ArchiveRequest {
         @Override
         public ImportPlan draft(ClusterImage image, PlanningContext context) {

@@ -1,5 +1,6 @@
 package dev.pileus.model.request;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.model.certificates.CertificateChange;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.join.ClusterFormation;
@@ -19,6 +20,7 @@ public sealed interface ClusterRequest extends ChangeRequest {
 
     /// Makes a standalone server the first member of a cluster. The server then presents a new
     /// certificate, which is passed to [PlanningContext#certificateListener()].
+    @JsonTypeName("cluster.form")
     record Form(NewCluster wanted) implements ClusterRequest {
         @Override
         public Entity subject() {
@@ -36,6 +38,7 @@ public sealed interface ClusterRequest extends ChangeRequest {
     /// the private key.
     ///
     /// @param before the fingerprint of the current cluster certificate
+    @JsonTypeName("cluster.replace-certificate")
     record ReplaceCertificate(Fingerprint before, IdentityPem next) implements ClusterRequest {
         /// Validates the new certificate and its key.
         ///
@@ -60,6 +63,7 @@ public sealed interface ClusterRequest extends ChangeRequest {
     }
 
     /// Revokes the join token of a server that has not joined yet.
+    @JsonTypeName("cluster.revoke-token")
     record RevokeToken(String name) implements ClusterRequest {
         @Override
         public Entity subject() {

@@ -1,5 +1,6 @@
 package dev.pileus.model.request;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.Image.ImageUpdate;
 import dev.pileus.api.InstanceUpdate;
@@ -28,6 +29,7 @@ public sealed interface ConfigChange extends ChangeRequest {
 
     /// Replaces a member's writable fields. Fails if that would change its roles, which needs a
     /// [MemberRequest.Edit].
+    @JsonTypeName("config.of-member")
     record OfMember(Entity.Member subject, MemberUpdate update, String etag)
             implements ConfigChange {
         @Override
@@ -36,9 +38,11 @@ public sealed interface ConfigChange extends ChangeRequest {
         }
     }
 
+    @JsonTypeName("config.of-instance")
     record OfInstance(Entity.Instance subject, InstanceUpdate update, String etag)
             implements ConfigChange {}
 
+    @JsonTypeName("config.of-pool")
     record OfPool(Entity.StoragePool subject, ConfigUpdate update, String etag)
             implements ConfigChange {
         @Override
@@ -47,12 +51,15 @@ public sealed interface ConfigChange extends ChangeRequest {
         }
     }
 
+    @JsonTypeName("config.of-network")
     record OfNetwork(Entity.Network subject, ConfigUpdate update, String etag)
             implements ConfigChange {}
 
+    @JsonTypeName("config.of-profile")
     record OfProfile(Entity.Profile subject, ProfileUpdate update, String etag)
             implements ConfigChange {}
 
+    @JsonTypeName("config.of-project")
     record OfProject(Entity.Project subject, ConfigUpdate update, String etag)
             implements ConfigChange {
         @Override
@@ -61,5 +68,6 @@ public sealed interface ConfigChange extends ChangeRequest {
         }
     }
 
+    @JsonTypeName("config.of-image")
     record OfImage(Entity.Image subject, ImageUpdate update, String etag) implements ConfigChange {}
 }

@@ -1,5 +1,6 @@
 package dev.pileus.model.request;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.model.definitions.DefinitionDeletion;
 import dev.pileus.model.definitions.DefinitionPlan;
 import dev.pileus.model.definitions.DefinitionRequest;
@@ -13,6 +14,7 @@ import java.util.Map;
 /// A change of storage pools, networks, profiles or projects, or the deletion of images.
 public sealed interface DefinitionChange extends ChangeRequest {
     /// Creates a storage pool or network, or finishes a pending one.
+    @JsonTypeName("definition.define")
     record Define(DefinitionRequest wanted) implements DefinitionChange {
         @Override
         public Entity subject() {
@@ -36,6 +38,7 @@ public sealed interface DefinitionChange extends ChangeRequest {
     }
 
     /// Creates an empty profile.
+    @JsonTypeName("definition.create-profile")
     record CreateProfile(String project, String name, String description)
             implements DefinitionChange {
         @Override
@@ -50,6 +53,7 @@ public sealed interface DefinitionChange extends ChangeRequest {
     }
 
     /// Creates a project.
+    @JsonTypeName("definition.create-project")
     record CreateProject(String name, String description, Map<String, String> config)
             implements DefinitionChange {
         public CreateProject {
@@ -75,6 +79,7 @@ public sealed interface DefinitionChange extends ChangeRequest {
     /// Deletes storage pools, networks, images, profiles or projects.
     ///
     /// @param entities at least one
+    @JsonTypeName("definition.delete")
     record Delete(List<Entity> entities) implements DefinitionChange {
         public Delete {
             entities = List.copyOf(entities);

@@ -1,5 +1,6 @@
 package dev.pileus.model.request;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.ClusterGroup;
 import dev.pileus.model.members.GroupEdit;
 import dev.pileus.model.store.ClusterImage;
@@ -17,6 +18,7 @@ public sealed interface GroupRequest extends ChangeRequest {
     }
 
     /// Creates a group.
+    @JsonTypeName("group.create")
     record Create(String name, String description, List<String> members) implements GroupRequest {
         public Create {
             members = List.copyOf(members);
@@ -39,6 +41,7 @@ public sealed interface GroupRequest extends ChangeRequest {
     ///
     /// @param newName equal to `name` to keep it
     /// @param description empty to keep it
+    @JsonTypeName("group.edit")
     record Edit(
             String name,
             String newName,
@@ -90,6 +93,7 @@ public sealed interface GroupRequest extends ChangeRequest {
     }
 
     /// Deletes a group. Members that are in no other group go to `default`.
+    @JsonTypeName("group.delete")
     record Delete(String name) implements GroupRequest {
         @Override
         public Entity subject() {

@@ -1,5 +1,6 @@
 package dev.pileus.model.request;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.definitions.ImageImport;
 import dev.pileus.model.definitions.ImageNaming;
@@ -13,6 +14,7 @@ public sealed interface ImageChange extends ChangeRequest {
     /// Uploads an image from this computer.
     ///
     /// @param rootfs the separate root file system of a split image
+    @JsonTypeName("image.upload")
     record Upload(String project, Path file, Optional<Path> rootfs, String alias)
             implements ImageChange {
         @Override
@@ -33,6 +35,7 @@ public sealed interface ImageChange extends ChangeRequest {
     /// Has the cluster download an image from a public server.
     ///
     /// @param machine whether the image is for virtual machines
+    @JsonTypeName("image.download")
     record Download(String project, String server, String name, boolean machine, String alias)
             implements ImageChange {
         @Override
@@ -54,6 +57,7 @@ public sealed interface ImageChange extends ChangeRequest {
     ///
     /// @param cluster the name of a saved connection
     /// @param name an alias there, or the beginning of a fingerprint
+    @JsonTypeName("image.copy")
     record Copy(String project, String cluster, String name, String alias) implements ImageChange {
         @Override
         public Entity subject() {
@@ -77,6 +81,7 @@ public sealed interface ImageChange extends ChangeRequest {
     }
 
     /// Adds an alias to an image.
+    @JsonTypeName("image.add-alias")
     record AddAlias(Entity.Image subject, String alias) implements ImageChange {
         @Override
         public ImageNaming draft(ClusterImage image, PlanningContext context) {
@@ -85,6 +90,7 @@ public sealed interface ImageChange extends ChangeRequest {
     }
 
     /// Removes an alias; the image stays.
+    @JsonTypeName("image.remove-alias")
     record RemoveAlias(Entity.Image subject, String alias) implements ImageChange {
         @Override
         public ImageNaming draft(ClusterImage image, PlanningContext context) {

@@ -1,5 +1,6 @@
 package dev.pileus.model.request;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.Instance;
 import dev.pileus.api.NewInstance;
 import dev.pileus.model.instances.InstanceCreation;
@@ -22,6 +23,7 @@ public sealed interface InstanceRequest extends ChangeRequest {
     ///
     /// @param target a member, or `@GROUP`; empty for automatic placement, which keeps the rule of
     ///   `user.pileus.apart` where the plan may choose the member
+    @JsonTypeName("instance.create")
     record Create(String project, NewInstance instance, String target, boolean starts)
             implements InstanceRequest {
         @Override
@@ -40,6 +42,7 @@ public sealed interface InstanceRequest extends ChangeRequest {
     /// still need the change, or all if none does.
     ///
     /// @param lastStart a restart skips the instances that run and were started after this time
+    @JsonTypeName("instance.change-power")
     record ChangePower(Power power, List<InstanceKey> instances, boolean force, Instant lastStart)
             implements InstanceRequest {
         public ChangePower {
@@ -97,6 +100,7 @@ public sealed interface InstanceRequest extends ChangeRequest {
     }
 
     /// Deletes instances with their snapshots and dependent volumes.
+    @JsonTypeName("instance.delete")
     record Delete(List<InstanceKey> instances) implements InstanceRequest {
         public Delete {
             instances = List.copyOf(instances);
@@ -119,6 +123,7 @@ public sealed interface InstanceRequest extends ChangeRequest {
     }
 
     /// Moves instances to a member.
+    @JsonTypeName("instance.move")
     record Move(List<InstanceKey> instances, String member) implements InstanceRequest {
         public Move {
             instances = List.copyOf(instances);
@@ -141,6 +146,7 @@ public sealed interface InstanceRequest extends ChangeRequest {
     }
 
     /// Renames a stopped instance.
+    @JsonTypeName("instance.rename")
     record Rename(InstanceKey instance, String name) implements InstanceRequest {
         @Override
         public Entity subject() {
@@ -159,6 +165,7 @@ public sealed interface InstanceRequest extends ChangeRequest {
     }
 
     /// Takes a snapshot of the same name of each instance.
+    @JsonTypeName("instance.snapshot")
     record Snapshot(List<InstanceKey> instances, String snapshot) implements InstanceRequest {
         public Snapshot {
             instances = List.copyOf(instances);
@@ -181,6 +188,7 @@ public sealed interface InstanceRequest extends ChangeRequest {
     }
 
     /// Restores a snapshot.
+    @JsonTypeName("instance.revert")
     record Revert(InstanceKey instance, String snapshot) implements InstanceRequest {
         @Override
         public Entity subject() {
@@ -199,6 +207,7 @@ public sealed interface InstanceRequest extends ChangeRequest {
     }
 
     /// Deletes a snapshot.
+    @JsonTypeName("instance.delete-snapshot")
     record DeleteSnapshot(InstanceKey instance, String snapshot) implements InstanceRequest {
         @Override
         public Entity subject() {

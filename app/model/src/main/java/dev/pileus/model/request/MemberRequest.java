@@ -1,5 +1,6 @@
 package dev.pileus.model.request;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.model.internal.members.MemberMaintenance;
 import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.members.MemberEdit;
@@ -20,6 +21,7 @@ public sealed interface MemberRequest extends ChangeRequest {
     }
 
     /// Moves or stops the instances of a member and puts it into maintenance.
+    @JsonTypeName("member.evacuate")
     record Evacuate(String member, EvacuationMode mode) implements MemberRequest {
         @Override
         public Entity subject() {
@@ -42,6 +44,7 @@ public sealed interface MemberRequest extends ChangeRequest {
     /// Ends the maintenance of a member.
     ///
     /// @param domain its new failure domain; empty to keep the current one
+    @JsonTypeName("member.restore")
     record Restore(String member, RestoreMode mode, String domain) implements MemberRequest {
         @Override
         public Entity subject() {
@@ -64,6 +67,7 @@ public sealed interface MemberRequest extends ChangeRequest {
 
     /// Removes a member from the cluster. The plan warns if the planning context lacks the volumes,
     /// and is blocked if the member is part of Ceph and the context lacks Ceph's removal check.
+    @JsonTypeName("member.remove")
     record Remove(String member) implements MemberRequest {
         @Override
         public Entity subject() {
@@ -85,6 +89,7 @@ public sealed interface MemberRequest extends ChangeRequest {
     /// Changes members' properties and settings; only the differences are applied.
     ///
     /// @param changes at least one
+    @JsonTypeName("member.edit")
     record Edit(List<MemberEdit.Change> changes) implements MemberRequest {
         public Edit {
             changes = List.copyOf(changes);
@@ -102,6 +107,7 @@ public sealed interface MemberRequest extends ChangeRequest {
     }
 
     /// Puts members into a failure domain.
+    @JsonTypeName("member.set-domain")
     record SetDomain(List<String> members, String domain) implements MemberRequest {
         public SetDomain {
             members = List.copyOf(members);
@@ -121,6 +127,7 @@ public sealed interface MemberRequest extends ChangeRequest {
     /// Adds members to a group.
     ///
     /// @param left the group to remove them from; empty for none
+    @JsonTypeName("member.add-to-group")
     record AddToGroup(List<String> members, String group, String left) implements MemberRequest {
         public AddToGroup {
             members = List.copyOf(members);

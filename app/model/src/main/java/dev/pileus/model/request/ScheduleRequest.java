@@ -1,5 +1,6 @@
 package dev.pileus.model.request;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.schedules.SchedulePlan;
 import dev.pileus.model.schedules.SnapshotSettings;
@@ -13,6 +14,7 @@ import java.util.Optional;
 /// the volume.
 ///
 /// @param changes the new values of `snapshots.*` keys; an empty one removes its key
+@JsonTypeName("schedule")
 public record ScheduleRequest(Entity subject, Map<String, String> changes)
         implements ChangeRequest {
     public ScheduleRequest {

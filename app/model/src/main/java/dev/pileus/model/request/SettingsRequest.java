@@ -1,5 +1,6 @@
 package dev.pileus.model.request;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.model.settings.ServerKeys;
 import dev.pileus.model.settings.SettingChange;
 import dev.pileus.model.settings.SettingsPlan;
@@ -9,6 +10,7 @@ import java.util.List;
 
 /// Sets or unsets server keys, cluster-wide or of single members. A key that no longer has the
 /// value that the request names as its old one is not overwritten.
+@JsonTypeName("settings")
 public record SettingsRequest(List<SettingChange> changes) implements ChangeRequest {
 
     /// The subject shared by all settings requests, so that only one runs at a time.

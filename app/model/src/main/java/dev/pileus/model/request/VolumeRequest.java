@@ -1,5 +1,6 @@
 package dev.pileus.model.request;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.definitions.VolumeBatch;
 import dev.pileus.model.definitions.VolumeChange;
@@ -15,6 +16,7 @@ public sealed interface VolumeRequest extends ChangeRequest {
     /// Creates an empty volume.
     ///
     /// @param size empty for the default of the pool
+    @JsonTypeName("volume.create")
     record Create(Entity.Volume subject, String size, String contentType) implements VolumeRequest {
         @Override
         public VolumeChange draft(ClusterImage image, PlanningContext context) {
@@ -32,6 +34,7 @@ public sealed interface VolumeRequest extends ChangeRequest {
     /// Attaches a volume to an instance.
     ///
     /// @param path the mount path; ignored for a block volume
+    @JsonTypeName("volume.attach")
     record Attach(Entity.Volume subject, InstanceKey instance, String path)
             implements VolumeRequest {
         @Override
@@ -47,6 +50,7 @@ public sealed interface VolumeRequest extends ChangeRequest {
     }
 
     /// Detaches a volume from an instance.
+    @JsonTypeName("volume.detach")
     record Detach(Entity.Volume subject, InstanceKey instance) implements VolumeRequest {
         @Override
         public PlannedChange draft(ClusterImage image, PlanningContext context) {
@@ -61,6 +65,7 @@ public sealed interface VolumeRequest extends ChangeRequest {
     }
 
     /// Sets the size of a volume, such as `10GiB`.
+    @JsonTypeName("volume.resize")
     record Resize(Entity.Volume subject, String size) implements VolumeRequest {
         @Override
         public PlannedChange draft(ClusterImage image, PlanningContext context) {
@@ -69,6 +74,7 @@ public sealed interface VolumeRequest extends ChangeRequest {
     }
 
     /// Takes a snapshot.
+    @JsonTypeName("volume.snapshot")
     record Snapshot(Entity.Volume subject, String snapshot) implements VolumeRequest {
         @Override
         public PlannedChange draft(ClusterImage image, PlanningContext context) {
@@ -77,6 +83,7 @@ public sealed interface VolumeRequest extends ChangeRequest {
     }
 
     /// Restores a snapshot.
+    @JsonTypeName("volume.revert")
     record Revert(Entity.Volume subject, String snapshot) implements VolumeRequest {
         @Override
         public PlannedChange draft(ClusterImage image, PlanningContext context) {
@@ -85,6 +92,7 @@ public sealed interface VolumeRequest extends ChangeRequest {
     }
 
     /// Deletes a snapshot.
+    @JsonTypeName("volume.delete-snapshot")
     record DeleteSnapshot(Entity.Volume subject, String snapshot) implements VolumeRequest {
         @Override
         public PlannedChange draft(ClusterImage image, PlanningContext context) {
@@ -95,6 +103,7 @@ public sealed interface VolumeRequest extends ChangeRequest {
     /// Copies a volume with its snapshots.
     ///
     /// @param member empty on a shared pool or a standalone server
+    @JsonTypeName("volume.copy")
     record Copy(Entity.Volume subject, String pool, String name, String member)
             implements VolumeRequest {
         @Override
@@ -104,6 +113,7 @@ public sealed interface VolumeRequest extends ChangeRequest {
     }
 
     /// Moves a volume to another member.
+    @JsonTypeName("volume.move")
     record Move(Entity.Volume subject, String member) implements VolumeRequest {
         @Override
         public PlannedChange draft(ClusterImage image, PlanningContext context) {
@@ -112,6 +122,7 @@ public sealed interface VolumeRequest extends ChangeRequest {
     }
 
     /// Deletes a volume with its snapshots.
+    @JsonTypeName("volume.delete")
     record Delete(Entity.Volume subject) implements VolumeRequest {
         @Override
         public PlannedChange draft(ClusterImage image, PlanningContext context) {
@@ -125,6 +136,7 @@ public sealed interface VolumeRequest extends ChangeRequest {
     /// @param volumes at least one
     /// @param target the snapshot name for a snapshot, the member name for a move, empty for a
     ///   deletion
+    @JsonTypeName("volume.batch")
     record Batch(Kind kind, List<Entity.Volume> volumes, String target) implements VolumeRequest {
         public Batch {
             if (kind != Kind.SNAPSHOT && kind != Kind.MOVE && kind != Kind.DELETE) {

@@ -1,5 +1,6 @@
 package dev.pileus.model.request;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.warnings.WarningChange;
@@ -8,6 +9,7 @@ import java.util.List;
 /// Acknowledges or deletes warnings of the servers.
 ///
 /// @param uuids at least one
+@JsonTypeName("warning")
 public record WarningRequest(WarningChange.Kind kind, List<String> uuids) implements ChangeRequest {
     /// Creates the request for at least one warning.
     ///

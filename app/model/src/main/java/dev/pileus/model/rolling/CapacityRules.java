@@ -16,7 +16,6 @@ import dev.pileus.model.plan.UserImpact;
 import dev.pileus.model.plan.internal.Forecaster;
 import dev.pileus.model.plan.internal.JointEvacuation;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -141,7 +140,8 @@ final class CapacityRules {
                 CautionTexts.remark(forecast.plan().member(), caution)
                         .filter(remark -> remark.tone() != Tone.NEUTRAL)
                         .ifPresent(remark ->
-                                warnings.add(new Warning(remark, keys(caution), passing)));
+                                warnings.add(
+                                        new Warning(remark, CautionKeys.of(caution), passing)));
             }
         }
         forecast.sharing().forEach(risk -> warnings.add(warning(risk)));
@@ -163,28 +163,6 @@ final class CapacityRules {
                         .map(instance -> key + " " + instance.title())
                         .collect(Collectors.toSet()),
                 cause.likelihood() == StartRisk.Likelihood.UNREAD);
-    }
-
-    private static Set<String> keys(Caution caution) {
-        List<InstanceKey> instances =
-                switch (caution) {
-                    case Caution.NoTarget one -> one.instances();
-                    case Caution.Stops one -> one.instances();
-                    case Caution.Starts one -> one.instances();
-                    case Caution.Deleted one -> one.instances();
-                    case Caution.Refused one -> one.instances();
-                    case Caution.OriginElsewhere one -> one.instances();
-                    case Caution.NotPredictable one -> one.instances();
-                    case Caution.ScriptletFailure one -> one.instances();
-                    case Caution.ScriptletDoubt one -> one.instances();
-                    default -> List.of();
-                };
-        var kind = caution.getClass().getSimpleName();
-        return instances.isEmpty()
-                ? Set.of(caution.toString())
-                : instances.stream()
-                        .map(one -> kind + " " + one.title())
-                        .collect(Collectors.toSet());
     }
 
     /// Returns the warnings about a turn as a whole: that the other members lack the memory in any
@@ -211,14 +189,20 @@ final class CapacityRules {
         boolean cached =
                 room.detail() instanceof Phrase.Keyed(var key, _)
                         && key.equals(MemoryEstimate.SHORT_OR_CACHED);
-        var kind = cached ? Headroom.Lacks.class : room.getClass();
+        var kind =
+                switch (room) {
+                    case Headroom.Fits _ -> "Fits";
+                    case Headroom.Lacks _ -> "Lacks";
+                    case Headroom.NoTarget _ -> "NoTarget";
+                    case Headroom.Unknown _ -> cached ? "Lacks" : "Unknown";
+                };
         return new Warning(
                 new Remark(
                         Tone.CAUTION,
                         Phrase.of("rollingrun.caution.memory", Names.of(leaving)),
                         room.detail()),
                 leaving.stream()
-                        .map(name -> "memory " + kind.getSimpleName() + " " + name)
+                        .map(name -> "memory " + kind + " " + name)
                         .collect(Collectors.toSet()),
                 room instanceof Headroom.Unknown && !cached);
     }

@@ -1,5 +1,6 @@
 package dev.pileus.model.store;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -34,6 +35,7 @@ public sealed interface Entity extends Subject {
     }
 
     /// A multiple selection: two or more entities of the same kind.
+    @JsonTypeName("several")
     record Several(List<Entity> all) implements Entity {
         public Several {
             all = List.copyOf(all);
@@ -46,6 +48,7 @@ public sealed interface Entity extends Subject {
     }
 
     /// The application itself, the target of actions that need no selection.
+    @JsonTypeName("console")
     record Console() implements Entity {
         @Override
         public String name() {
@@ -54,26 +57,35 @@ public sealed interface Entity extends Subject {
     }
 
     /// The cluster that is open.
+    @JsonTypeName("cluster")
     record Cluster(String name) implements Entity {}
 
+    @JsonTypeName("member")
     record Member(String name) implements Entity {}
 
     /// A server that has been invited into the cluster.
+    @JsonTypeName("expected-member")
     record ExpectedMember(String name) implements Entity {}
 
+    @JsonTypeName("instance")
     record Instance(String project, String name) implements Entity {}
 
+    @JsonTypeName("group")
     record Group(String name) implements Entity {}
 
+    @JsonTypeName("storage-pool")
     record StoragePool(String name) implements Entity {}
 
     /// A custom volume of a storage pool.
     ///
     /// @param location the member that stores it; empty on a shared pool or a standalone server
+    @JsonTypeName("volume")
     record Volume(String pool, String project, String name, String location) implements Entity {}
 
+    @JsonTypeName("network")
     record Network(String project, String name) implements Entity {}
 
+    @JsonTypeName("image")
     record Image(String project, String fingerprint) implements Entity {
         /// Number of fingerprint digits in the display name.
         private static final int SHOWN = 12;
@@ -84,13 +96,18 @@ public sealed interface Entity extends Subject {
         }
     }
 
+    @JsonTypeName("profile")
     record Profile(String project, String name) implements Entity {}
 
+    @JsonTypeName("project")
     record Project(String name) implements Entity {}
 
+    @JsonTypeName("operation")
     record Operation(String name) implements Entity {}
 
+    @JsonTypeName("warning")
     record Warning(String name) implements Entity {}
 
+    @JsonTypeName("certificate")
     record Certificate(String name) implements Entity {}
 }

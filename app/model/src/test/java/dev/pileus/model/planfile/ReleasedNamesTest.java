@@ -12,8 +12,8 @@ import java.util.TreeSet;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Compares the names in plan files of format 2 with those that a release listed with [#main]. They
-/// derive from the names of internal records, which no other guard pins.
+/// Compares the names in plan files of format 2 with those that a release listed with [#main]. Keys
+/// and constants derive from the names of record components and enum constants.
 class ReleasedNamesTest {
     static void main(String[] arguments) throws IOException {
         Files.write(Path.of(arguments[0], "plan-names.txt"), names());
@@ -32,8 +32,7 @@ class ReleasedNamesTest {
         var names = new TreeSet<String>();
         RequestMapping.cases(PlanRequest.class)
                 .forEach(type ->
-                        RequestMappingTest.collect(
-                                RequestMapping.typeName(PlanRequest.class, type), type, names));
+                        RequestMappingTest.collect(RequestMapping.typeName(type), type, names));
         for (var kind : ResourceKinds.COLLECTIONS) {
             var descriptor = kind.descriptor();
             RequestMappingTest.collect(descriptor.id() + " subject", descriptor.subject(), names);

@@ -40,7 +40,7 @@ class RequestMappingTest {
     @ParameterizedTest
     @MethodSource("requests")
     void everyRequestIsReadAsItWasWritten(Class<?> type) {
-        var sample = Map.of(RequestMapping.typeName(ChangeRequest.class, type), sample(type));
+        var sample = Map.of(RequestMapping.typeName(type), sample(type));
 
         var request =
                 RequestMapping.read(YamlReader.read(YamlWriter.write(sample)), ChangeRequest.class);
@@ -69,21 +69,15 @@ class RequestMappingTest {
     @Test
     void namesStayAsTheyWereReleased() throws IOException {
         var names = new TreeSet<String>();
-        requests()
-                .forEach(type ->
-                        collect(RequestMapping.typeName(ChangeRequest.class, type), type, names));
+        requests().forEach(type -> collect(RequestMapping.typeName(type), type, names));
         RequestMapping.cases(Entity.class)
-                .forEach(type ->
-                        collect(
-                                "entity." + RequestMapping.typeName(Entity.class, type),
-                                type,
-                                names));
+                .forEach(type -> collect("entity." + RequestMapping.typeName(type), type, names));
 
         assertThat(names)
                 .containsAll(Files.readAllLines(Path.of("src/test/resources/planfile/names.txt")));
         assertThat(
                         RequestMapping.cases(ChangeRequest.class)
-                                .map(type -> RequestMapping.typeName(ChangeRequest.class, type)))
+                                .map(type -> RequestMapping.typeName(type)))
                 .doesNotHaveDuplicates();
     }
 
@@ -147,7 +141,7 @@ class RequestMappingTest {
         }
         if (raw.isSealed()) {
             var last = RequestMapping.cases(raw).toList().getLast();
-            return Map.of(RequestMapping.typeName(raw, last), sample(last));
+            return Map.of(RequestMapping.typeName(last), sample(last));
         }
         if (raw.isRecord()) {
             var components = new LinkedHashMap<String, Object>();

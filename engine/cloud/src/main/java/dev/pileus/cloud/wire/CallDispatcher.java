@@ -118,9 +118,8 @@ public final class CallDispatcher {
 
     private void run(Request request) {
         var method = HostMethod.find(request.method()).orElseThrow(() -> unknown(request));
-        var part = method.part().getReturnType();
-        var name = part.getSimpleName() + "." + method.method().getName();
-        if (!parts.contains(part)) {
+        var name = method.name();
+        if (!parts.contains(method.part().getReturnType())) {
             throw CloudException.of("session.call.notOffered", name);
         }
         var call = new Call(name, arguments(method, request));

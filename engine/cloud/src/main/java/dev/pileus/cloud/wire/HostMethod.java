@@ -1,15 +1,16 @@
 package dev.pileus.cloud.wire;
 
-import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toUnmodifiableMap;
 
 import dev.pileus.cloud.CloudHost;
+import dev.pileus.cloud.RemoteName;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,14 +33,18 @@ record HostMethod(Method part, Method method) {
     }
 
     /// Returns the name on the wire, such as `HostSetup.claimDisk(String,DiskChoice)`.
-    static String signature(Class<?> part, Method method) {
-        return Arrays.stream(method.getParameterTypes())
-                .map(Class::getSimpleName)
-                .collect(joining(",", part.getSimpleName() + "." + method.getName() + "(", ")"));
+    static String signature(Method method) {
+        var name = method.getAnnotation(RemoteName.class);
+        return Objects.requireNonNull(name, () -> method + " lacks @RemoteName").value();
     }
 
     String signature() {
-        return signature(part.getReturnType(), method);
+        return signature(method);
+    }
+
+    /// Returns the signature without its parameters, such as `HostSetup.claimDisk`.
+    String name() {
+        return signature().substring(0, signature().indexOf('('));
     }
 
     /// Invokes the method on the given host, and rethrows its unchecked exception unwrapped.

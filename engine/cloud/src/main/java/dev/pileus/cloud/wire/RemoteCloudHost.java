@@ -117,13 +117,13 @@ public final class RemoteCloudHost implements CloudHost {
                                     case "hashCode" -> System.identityHashCode(proxy);
                                     default -> part.getSimpleName() + "[" + name + "]";
                                 }
-                                : call(part, method, arguments);
+                                : call(method, arguments);
         return part.cast(
                 Proxy.newProxyInstance(part.getClassLoader(), new Class<?>[] {part}, handler));
     }
 
-    private @Nullable Object call(Class<?> part, Method method, Object @Nullable [] arguments) {
-        var signature = HostMethod.signature(part, method);
+    private @Nullable Object call(Method method, Object @Nullable [] arguments) {
+        var signature = HostMethod.signature(method);
         List<JsonNode> values =
                 arguments == null
                         ? List.of()

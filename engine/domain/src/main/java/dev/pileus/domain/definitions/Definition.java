@@ -1,5 +1,6 @@
 package dev.pileus.domain.definitions;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.database.DatabaseException;
 import dev.pileus.domain.members.RemoteMember;
 import dev.pileus.domain.options.Options;
@@ -134,6 +135,7 @@ public record Definition(
     ///
     /// @param entity `storage-pool` or `network`
     /// @param project of a network; empty for what belongs to no project
+    @JsonTypeName("Definition.HostTask")
     public record HostTask(Action action, String entity, String project, String name)
             implements Message.Command {
         /// Whether to create or delete the pool or network on the member's host. Both actions are

@@ -1,5 +1,6 @@
 package dev.pileus.domain.evacuation;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.database.Database;
@@ -149,6 +150,7 @@ public final class RebalanceService {
     }
 
     /// Requests the load of a member's host.
+    @JsonTypeName("RebalanceService.LoadQuery")
     public record LoadQuery() implements Message<MemberLoad> {
         @Override
         public Class<MemberLoad> answer() {
@@ -166,6 +168,7 @@ public final class RebalanceService {
     /// @param loads of all members that take part, by id
     /// @param threshold `cluster.rebalance.threshold`
     /// @param most the maximum number of moves
+    @JsonTypeName("RebalanceService.Shed")
     public record Shed(Map<Long, MemberLoad> loads, int threshold, int most)
             implements Message<Shed.Result> {
         public Shed {

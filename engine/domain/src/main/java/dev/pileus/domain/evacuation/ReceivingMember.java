@@ -1,5 +1,6 @@
 package dev.pileus.domain.evacuation;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Instance;
 import dev.pileus.database.Database;
@@ -93,6 +94,7 @@ public final class ReceivingMember {
     }
 
     /// Requests that a member migrate an evacuated instance back to its original member.
+    @JsonTypeName("ReceivingMember.Return")
     public record Return(long instance) implements Message<Returned> {
         @Override
         public Class<Returned> answer() {

@@ -1,5 +1,6 @@
 package dev.pileus.domain.evacuation;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Instance;
 import dev.pileus.database.Batch;
@@ -213,6 +214,7 @@ public final class TakeoverService {
     }
 
     /// Requests that a member carry out its takeover of an instance.
+    @JsonTypeName("TakeoverService.Proceed")
     record Proceed(long instance) implements Message.Command {
         @Override
         public Duration timeout() {

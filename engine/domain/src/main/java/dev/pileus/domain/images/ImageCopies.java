@@ -1,5 +1,6 @@
 package dev.pileus.domain.images;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.ApiException;
 import dev.pileus.base.internal.TimeSlice;
 import dev.pileus.database.Database;
@@ -194,6 +195,7 @@ public final class ImageCopies {
     }
 
     /// Asks a member to fetch its own copy of an image.
+    @JsonTypeName("ImageCopies.Fetch")
     record Fetch(String fingerprint) implements Message.Command {
         @Override
         public Duration timeout() {
@@ -202,6 +204,7 @@ public final class ImageCopies {
     }
 
     /// Asks a member to delete the files of a deleted image.
+    @JsonTypeName("ImageCopies.Forget")
     record Forget(String fingerprint) implements Message.Command {
         @Override
         public Duration timeout() {
@@ -210,6 +213,7 @@ public final class ImageCopies {
     }
 
     /// Asks for one of the files of an image.
+    @JsonTypeName("ImageCopies.Read")
     record Read(String fingerprint, String part) implements Message<Message.Content> {
         @Override
         public Class<Message.Content> answer() {

@@ -1,5 +1,6 @@
 package dev.pileus.domain.instances;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSnapshot;
@@ -161,6 +162,7 @@ public final class InstanceLists {
     /// Asks a member for the states of its instances.
     ///
     /// @param detailed whether to include resource usage
+    @JsonTypeName("InstanceLists.Ask")
     record Ask(boolean detailed) implements Message<Told> {
         @Override
         public Class<Told> answer() {

@@ -1,5 +1,6 @@
 package dev.pileus.domain.moves;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.ApiException;
 import dev.pileus.database.Database;
 import dev.pileus.domain.KeyedLocks;
@@ -90,6 +91,7 @@ public final class IncomingCopies {
     /// @param first whether no other part of this migration has been sent
     /// @param last whether no other part follows
     /// @param usage in the last part, the bytes that count against the source's quota; 0 if unknown
+    @JsonTypeName("IncomingCopies.ReceiveFiles")
     public record ReceiveFiles(
             String attempt, String snapshot, boolean first, boolean last, long usage)
             implements Message.Command {}
@@ -105,6 +107,7 @@ public final class IncomingCopies {
     }
 
     /// Notifies the target that the migration is committed, so that it moves the files into place.
+    @JsonTypeName("IncomingCopies.Settled")
     public record Settled(long instance) implements Message.Command {}
 
     private InstanceCopy expected(String attempt) {

@@ -1,5 +1,6 @@
 package dev.pileus.domain.moves;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Instance.InstancePost;
@@ -315,6 +316,7 @@ public final class MoveService implements InstanceDelivery {
     }
 
     /// Requests that a member start one of its instances, unless it is already up.
+    @JsonTypeName("MoveService.InstanceStart")
     public record InstanceStart(long instance) implements Message.Command {
         @Override
         public Duration timeout() {

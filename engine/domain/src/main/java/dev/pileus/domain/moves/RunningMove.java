@@ -1,5 +1,6 @@
 package dev.pileus.domain.moves;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Instance;
 import dev.pileus.database.Database;
@@ -185,6 +186,7 @@ public final class RunningMove {
     /// there.
     ///
     /// @param group the instance's `volatile.cluster.group` before the move
+    @JsonTypeName("RunningMove.Undo")
     public record Undo(long instance, long origin, String group) implements Message.Command {
         @Override
         public Duration timeout() {

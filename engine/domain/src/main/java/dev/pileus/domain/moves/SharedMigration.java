@@ -1,5 +1,6 @@
 package dev.pileus.domain.moves;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.ApiException;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Database;
@@ -160,6 +161,7 @@ public final class SharedMigration {
 
     /// Asks a member to release its [StaleMount]s, the leftover mounts of volumes on shared pools,
     /// without delay.
+    @JsonTypeName("SharedMigration.ReleaseStale")
     public record ReleaseStale() implements Message.Command {
         @Override
         public Duration timeout() {

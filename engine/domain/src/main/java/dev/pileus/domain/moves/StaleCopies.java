@@ -1,5 +1,6 @@
 package dev.pileus.domain.moves;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.ApiException;
 import dev.pileus.database.Database;
 import dev.pileus.database.Reader;
@@ -136,6 +137,7 @@ public final class StaleCopies {
     }
 
     /// Requests that a member delete its stale copies.
+    @JsonTypeName("StaleCopies.Clear")
     public record Clear() implements Message.Command {}
 
     /// Marks a copy as stale, so that its migration can never be committed.

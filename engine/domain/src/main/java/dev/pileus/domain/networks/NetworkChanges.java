@@ -1,5 +1,6 @@
 package dev.pileus.domain.networks;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.ConfigUpdate;
 import dev.pileus.database.Database;
@@ -130,5 +131,6 @@ final class NetworkChanges {
     }
 
     /// Asks a member to run [NetworkDriver#checkHost].
+    @JsonTypeName("NetworkChanges.CheckHost")
     record CheckHost(String type, LocalNetwork network) implements Message.Command {}
 }

@@ -1,5 +1,6 @@
 package dev.pileus.domain.networks;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Network;
 import dev.pileus.api.Network.NetworkLease;
@@ -259,6 +260,7 @@ public final class NetworkHost implements NicNetworks {
     }
 
     /// Asks a member for its DHCP leases on a network.
+    @JsonTypeName("NetworkHost.AskLeases")
     record AskLeases(String project, String network) implements Message<ToldLeases> {
         @Override
         public Class<ToldLeases> answer() {

@@ -5,7 +5,7 @@ import java.io.OutputStream;
 import java.time.Duration;
 
 /// A request from one cluster member to another, sent as JSON. Each message is a record declared
-/// next to the feature that handles it.
+/// next to the feature that handles it, with its name on the wire in `@JsonTypeName`.
 ///
 /// @param <A> the response type: [Done] for an empty response, [Content] for a stream
 public interface Message<A> {

@@ -1,9 +1,11 @@
 package dev.pileus.domain.peers;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.ApiException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -27,9 +29,10 @@ public final class MessageHandlers {
         }
     }
 
-    /// Returns the wire name of a message type, such as `IncomingCopies.Receive`.
+    /// Returns the wire name that a message type declares, such as `InstanceLists.Ask`.
     public static String name(Class<?> type) {
-        return type.getName().substring(type.getPackageName().length() + 1).replace('$', '.');
+        var name = type.getAnnotation(JsonTypeName.class);
+        return Objects.requireNonNull(name, () -> type + " lacks @JsonTypeName").value();
     }
 
     /// Registers the handler for a message type, replacing any earlier one.

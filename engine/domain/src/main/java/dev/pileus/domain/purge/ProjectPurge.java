@@ -1,5 +1,6 @@
 package dev.pileus.domain.purge;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Profile.ProfileUpdate;
 import dev.pileus.database.Database;
@@ -165,6 +166,7 @@ public final class ProjectPurge {
     }
 
     /// Asks a member to run one stage of a project purge on its local instances or volumes.
+    @JsonTypeName("ProjectPurge.Delete")
     record Delete(String project, Stage stage) implements Message.Command {
         @Override
         public Duration timeout() {

@@ -1,5 +1,6 @@
 package dev.pileus.domain.scriptlets;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.HostResources;
 import dev.pileus.api.Instance;
@@ -35,6 +36,7 @@ public final class LiveClusterData implements ClusterData {
     private final Peers peers;
 
     /// Asks a member for its hardware.
+    @JsonTypeName("LiveClusterData.ReadResources")
     public record ReadResources() implements Message<HostResources> {
         @Override
         public Class<HostResources> answer() {
@@ -43,6 +45,7 @@ public final class LiveClusterData implements ClusterData {
     }
 
     /// Asks a member for its load and the usage of its pools.
+    @JsonTypeName("LiveClusterData.ReadState")
     public record ReadState() implements Message<MemberState> {
         @Override
         public Class<MemberState> answer() {

@@ -1,5 +1,6 @@
 package dev.pileus.domain.transfer;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.ApiException;
 import dev.pileus.database.Database;
 import dev.pileus.domain.KeyedLocks;
@@ -281,11 +282,13 @@ public final class DifferencePulls {
 
     /// The message that asks the source member for a volume's snapshots and files. Its stream is
     /// the index of the receiver's files.
+    @JsonTypeName("DifferencePulls.Pull")
     record Pull(String id, long receiver, Origin origin) implements Message.Command {}
 
     /// The message that carries the difference for one snapshot, or for the current files, in
     /// response to a [Pull].
     ///
     /// @param usage the bytes that count against the source's quota; 0 if unknown
+    @JsonTypeName("DifferencePulls.Part")
     record Part(String pull, int index, long usage) implements Message.Command {}
 }

@@ -1,5 +1,6 @@
 package dev.pileus.domain.volumes;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.ApiException;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Database;
@@ -311,6 +312,7 @@ public final class VolumeCustody {
     }
 
     /// Requests that a volume's holder unmount it and hand it to a member.
+    @JsonTypeName("VolumeCustody.HandOver")
     record HandOver(long volume, long member) implements Message.Command {
         @Override
         public Duration timeout() {

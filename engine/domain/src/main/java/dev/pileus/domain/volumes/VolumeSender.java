@@ -1,5 +1,6 @@
 package dev.pileus.domain.volumes;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.ApiException;
 import dev.pileus.database.Database;
 import dev.pileus.domain.KeyedLocks;
@@ -107,6 +108,7 @@ public final class VolumeSender {
     ///
     /// @param volume the volume's id
     /// @param snapshot the snapshot's id, or [#NONE] for the volume as it is now
+    @JsonTypeName("VolumeSender.Read")
     record Read(long volume, long snapshot) implements Message<Message.Content> {
         static final long NONE = 0;
 

@@ -2,6 +2,7 @@ package dev.pileus.domain.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.ApiException;
 import dev.pileus.domain.TestDatabase;
 import dev.pileus.domain.caller.Caller;
@@ -37,6 +38,7 @@ class PeersTest {
         }
     }
 
+    @JsonTypeName("PeersTest.Who")
     record Who() implements Message<Told> {
         @Override
         public Class<Told> answer() {

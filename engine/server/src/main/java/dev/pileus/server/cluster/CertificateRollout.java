@@ -1,5 +1,6 @@
 package dev.pileus.server.cluster;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Cluster.ClusterCertificateUpdate;
 import dev.pileus.database.DatabaseException;
@@ -143,6 +144,7 @@ public final class CertificateRollout {
     }
 
     /// The message that asks a member to perform one phase of replacing the cluster certificate.
+    @JsonTypeName("CertificateRollout.Step")
     record Step(Phase phase, String fingerprint, ClusterCertificateUpdate certificate)
             implements Message.Command {
         @Override

@@ -1,5 +1,6 @@
 package dev.pileus.server.cluster;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Operation;
 import dev.pileus.domain.Urls;
@@ -112,6 +113,7 @@ public final class ClusterMembership {
     }
 
     /// Requests that a member leave the cluster because it is being removed.
+    @JsonTypeName("ClusterMembership.Leave")
     record Leave() implements Message.Command, Message.Unversioned {}
 
     private void bootstrap(String name, ListenAddress address, Progress progress) {

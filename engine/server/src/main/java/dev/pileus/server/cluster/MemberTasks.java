@@ -1,5 +1,6 @@
 package dev.pileus.server.cluster;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.base.internal.Retry;
 import dev.pileus.database.Database.ChangeSubscription;
 import dev.pileus.database.DatabaseException;
@@ -135,6 +136,7 @@ public final class MemberTasks implements AutoCloseable {
     }
 
     /// Notifies the other members that a member has started and reached the database.
+    @JsonTypeName("MemberTasks.Started")
     record Started(long member) implements Message.Command, Message.Unversioned {
         @Override
         public Duration timeout() {
@@ -144,6 +146,7 @@ public final class MemberTasks implements AutoCloseable {
 
     /// Tells the members that could become the next leader that a member is about to stop, so that
     /// they give it no database role.
+    @JsonTypeName("MemberTasks.Departing")
     record Departing(long member) implements Message.Command, Message.Unversioned {
         @Override
         public Duration timeout() {
@@ -152,6 +155,7 @@ public final class MemberTasks implements AutoCloseable {
     }
 
     /// Notifies the leader that a member is about to stop.
+    @JsonTypeName("MemberTasks.Stopping")
     record Stopping(long member) implements Message.Command, Message.Unversioned {
         @Override
         public Duration timeout() {

@@ -1,5 +1,6 @@
 package dev.pileus.server.cluster;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.ApiException;
 import dev.pileus.base.internal.Retry;
 import dev.pileus.domain.members.roles.DatabaseRole;
@@ -12,6 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Asks the leader to assign the database roles now, for a member that has just joined.
+@JsonTypeName("RoleRequest")
 record RoleRequest(long member) implements Message<RoleRequest.Assigned> {
     private static final Logger LOG = LoggerFactory.getLogger(RoleRequest.class);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);

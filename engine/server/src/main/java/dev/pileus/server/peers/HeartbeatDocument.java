@@ -1,5 +1,6 @@
 package dev.pileus.server.peers;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.database.raft.DatabaseOrigin;
 import dev.pileus.database.raft.ReplicatedDatabase;
 import dev.pileus.domain.members.Heartbeats.Heartbeat;
@@ -18,6 +19,7 @@ import java.util.stream.Collectors;
 ///   members with the old one are not part of that database until they follow it
 /// @param origin the database and log position that it was recovered from, if any
 /// @param silent the milliseconds since each unresponsive member last responded, by id
+@JsonTypeName("HeartbeatDocument")
 public record HeartbeatDocument(
         UUID group,
         Optional<DatabaseOrigin> origin,

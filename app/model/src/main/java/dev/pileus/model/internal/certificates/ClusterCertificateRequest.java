@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.certificates;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.model.certificates.CertificateChange;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.PlannedChange;
@@ -33,6 +34,7 @@ import java.util.Optional;
 ///
 /// @param fingerprint that of the new certificate
 /// @param files empty for a pair that exists only in memory, and is passed to [#facts]
+@JsonTypeName("cluster-certificate")
 public record ClusterCertificateRequest(String fingerprint, Optional<IdentityFiles> files)
         implements PlanRequest {
 

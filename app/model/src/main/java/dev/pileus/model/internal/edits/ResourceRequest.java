@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.edits;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.model.internal.definitions.ResourceCreation;
 import dev.pileus.model.internal.definitions.ResourceDeletion;
 import dev.pileus.model.internal.planning.Footprint;
@@ -30,6 +31,7 @@ public sealed interface ResourceRequest extends PlanRequest {
         return false;
     }
 
+    @JsonTypeName("resource.create")
     record Create(Subject subject, Record content) implements ResourceRequest {
         public Create {
             check(subject, content);
@@ -50,6 +52,7 @@ public sealed interface ResourceRequest extends PlanRequest {
     /// Replaces the writable part of a resource.
     ///
     /// @param etag of the version that was edited; may be empty
+    @JsonTypeName("resource.edit")
     record Edit(Subject subject, Record content, String etag) implements ResourceRequest {
         public Edit {
             check(subject, content);
@@ -78,6 +81,7 @@ public sealed interface ResourceRequest extends PlanRequest {
     }
 
     /// Deletes one or more resources.
+    @JsonTypeName("resource.delete")
     record Delete(List<Subject> subjects) implements ResourceRequest {
         public Delete {
             subjects = List.copyOf(subjects);

@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.forms;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.Instance;
 import dev.pileus.model.internal.edits.SharedEdit;
 import dev.pileus.model.internal.planning.Footprint;
@@ -23,6 +24,7 @@ import java.util.List;
 /// the server has them at that moment.
 ///
 /// @param afterRestart the changed keys that a running instance gets only when it restarts
+@JsonTypeName("field-edit")
 public record FieldEdit(Entity subject, List<FieldChange> changes, List<String> afterRestart)
         implements PlanRequest {
     public FieldEdit {

@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.forms;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.Instance;
 import dev.pileus.model.internal.planning.Footprint;
 import dev.pileus.model.internal.planning.Need;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Adds tags to instances, and removes tags of their own.
+@JsonTypeName("tag")
 public record TagRequest(List<InstanceKey> instances, List<String> added, List<String> removed)
         implements PlanRequest {
     public TagRequest {

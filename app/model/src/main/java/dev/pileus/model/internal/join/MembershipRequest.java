@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.join;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.MemberUpdate;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.backup.restore.BackupLocation;
@@ -30,6 +31,7 @@ public sealed interface MembershipRequest extends PlanRequest, Need<MembershipPl
     ///
     /// @param failureDomain empty for the default one
     /// @param groups empty for the default one
+    @JsonTypeName("membership.join")
     record Join(JoinTarget target, String failureDomain, List<String> groups)
             implements MembershipRequest {
         public Join {
@@ -50,6 +52,7 @@ public sealed interface MembershipRequest extends PlanRequest, Need<MembershipPl
     /// Removes a dead member by force, and gives the server its name, its place and its data.
     ///
     /// @param from the backups for what no disk holds
+    @JsonTypeName("membership.replace")
     record Replace(JoinTarget target, Optional<BackupLocation> from) implements MembershipRequest {}
 
     /// Returns the request that continues an unfinished run.

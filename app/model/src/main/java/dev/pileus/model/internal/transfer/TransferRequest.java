@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.transfer;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.model.internal.planning.Footprint;
 import dev.pileus.model.internal.planning.Need;
 import dev.pileus.model.internal.planning.PlanFacts;
@@ -13,6 +14,7 @@ import dev.pileus.model.store.InstanceKey;
 import java.util.List;
 
 /// A request to copy, refresh or move an instance to another cluster.
+@JsonTypeName("transfer")
 public record TransferRequest(InstanceKey instance, OtherCluster target, TransferOptions options)
         implements PlanRequest, Need<TransferSurvey> {
     @Override

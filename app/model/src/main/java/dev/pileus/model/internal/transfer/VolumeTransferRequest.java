@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.transfer;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.definitions.VolumeChange;
@@ -27,6 +28,7 @@ import java.util.Optional;
 ///
 /// @param place an empty pool or member is chosen automatically
 /// @param folder holds the archive
+@JsonTypeName("volume-transfer")
 public record VolumeTransferRequest(
         Entity.Volume volume, OtherCluster target, ImportTarget place, Path folder)
         implements PlanRequest, Need<VolumeTransferRequest.Sending> {

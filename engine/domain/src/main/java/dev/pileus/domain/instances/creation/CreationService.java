@@ -1,5 +1,6 @@
 package dev.pileus.domain.instances.creation;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.NewInstance;
 import dev.pileus.api.Operation;
@@ -109,6 +110,7 @@ public final class CreationService {
     /// Asks the member that a new instance was placed on to build it.
     ///
     /// @param instance the instance's row ID
+    @JsonTypeName("CreationService.Build")
     public record Build(long instance, NewInstance wanted) implements Message.Command {
         @Override
         public Duration timeout() {

@@ -1,5 +1,6 @@
 package dev.pileus.server.http.routes;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Operation;
 import dev.pileus.domain.Urls;
@@ -83,6 +84,7 @@ public final class OperationRoutes implements Routes {
     /// The message that asks a member for the list of its operations.
     ///
     /// @param project empty for all projects that the caller may use
+    @JsonTypeName("OperationRoutes.AskOperations")
     record AskOperations(String project) implements Message<ToldOperations> {
         @Override
         public Class<ToldOperations> answer() {

@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.apart.edit;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.model.internal.apart.ApartBreaks;
 import dev.pileus.model.internal.forms.InstanceKeysPlan;
 import dev.pileus.model.internal.planning.Footprint;
@@ -23,6 +24,7 @@ import java.util.Optional;
 /// Puts instances into a rule that keeps them apart, or takes them out of theirs. Moves nothing.
 ///
 /// @param rule the name of the rule; empty to take them out
+@JsonTypeName("apart")
 public record ApartRequest(List<InstanceKey> instances, String rule) implements PlanRequest {
     public ApartRequest {
         instances = List.copyOf(instances);

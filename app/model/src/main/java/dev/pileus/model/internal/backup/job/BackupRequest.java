@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.backup.job;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.model.internal.backup.retention.RetentionPolicy;
 import dev.pileus.model.internal.backup.run.BackupPlan;
 import dev.pileus.model.internal.backup.run.BackupSettings;
@@ -13,6 +14,7 @@ import dev.pileus.model.store.Subject;
 import java.util.List;
 
 /// A request to take a backup, and then to apply a retention policy to its folder.
+@JsonTypeName("backup")
 public record BackupRequest(BackupSettings settings, RetentionPolicy retention)
         implements FolderRequest<RecordedBackupPlan> {
     @Override

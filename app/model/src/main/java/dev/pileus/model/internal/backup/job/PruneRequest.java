@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.backup.job;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.model.internal.backup.retention.PrunePlan;
 import dev.pileus.model.internal.backup.retention.Retention;
 import dev.pileus.model.internal.backup.retention.RetentionPolicy;
@@ -12,6 +13,7 @@ import dev.pileus.model.store.Subject;
 import java.nio.file.Path;
 
 /// A request to delete those of a cluster's backups that a policy does not keep.
+@JsonTypeName("prune")
 public record PruneRequest(String folder, RetentionPolicy retention)
         implements FolderRequest<PrunePlan> {
     public PruneRequest(Path folder, RetentionPolicy retention) {

@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.backup.proof;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.model.internal.backup.restore.BackupChoice;
 import dev.pileus.model.internal.backup.restore.BackupLocation;
 import dev.pileus.model.internal.backup.restore.KeyTranslation;
@@ -15,6 +16,7 @@ import dev.pileus.model.store.Subject;
 import java.util.HashMap;
 
 /// A request to test a backup in one cluster.
+@JsonTypeName("backup-proof")
 public record BackupProof(BackupLocation from, ProofRequest options)
         implements FolderRequest<ProofPlan> {
     private record Testing(String name) implements Subject {}

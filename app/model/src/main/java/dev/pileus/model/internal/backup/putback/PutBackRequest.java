@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.backup.putback;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.internal.backup.files.ArchivedFile;
@@ -24,6 +25,7 @@ import java.util.List;
 ///
 /// @param archive `PROJECT/NAME` of the instance in the backup
 /// @param paths absolute, and below the root
+@JsonTypeName("put-back")
 public record PutBackRequest(
         BackupLocation from, String archive, InstanceKey instance, List<String> paths)
         implements PlanRequest, Need<PutBackTask> {

@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.backup.restore;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.model.internal.backup.store.FolderRequest;
 import dev.pileus.model.internal.planning.Footprint;
 import dev.pileus.model.internal.planning.PlanFacts;
@@ -13,6 +14,7 @@ import java.util.Optional;
 /// @param newName for one instance or volume; empty to keep its name
 /// @param starts whether to start a single instance, or of several those that were running
 /// @param settings whether settings, trusted clients and images are restored too
+@JsonTypeName("restore")
 public record RestoreRequest(
         BackupLocation from,
         RestoreSelection selection,

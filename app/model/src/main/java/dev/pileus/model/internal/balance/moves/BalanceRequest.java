@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.balance.moves;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.internal.maintenance.ReplicaReadiness;
 import dev.pileus.model.internal.planning.Footprint;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 
 /// Runs proposed moves one at a time. It never searches again, so that what was shown is what runs.
+@JsonTypeName("balance")
 public record BalanceRequest(List<Move> moves) implements PlanRequest {
     public BalanceRequest {
         moves = List.copyOf(moves);

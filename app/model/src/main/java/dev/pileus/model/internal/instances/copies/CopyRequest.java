@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.instances.copies;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSource;
 import dev.pileus.model.internal.planning.Footprint;
@@ -47,6 +48,7 @@ public sealed interface CopyRequest extends PlanRequest {
     }
 
     /// Publishes an instance or its snapshot.
+    @JsonTypeName("copy.publish")
     record Publish(InstanceKey instance, ImagePublication publication) implements CopyRequest {
         @Override
         public Footprint touches(PlanFacts facts) {
@@ -62,6 +64,7 @@ public sealed interface CopyRequest extends PlanRequest {
     }
 
     /// Creates an instance from a snapshot.
+    @JsonTypeName("copy.from-snapshot")
     record FromSnapshot(InstanceKey instance, SnapshotCopy copy, boolean starts)
             implements CopyRequest {
         @Override
@@ -78,6 +81,7 @@ public sealed interface CopyRequest extends PlanRequest {
     }
 
     /// Rebuilds an instance, which has the named snapshots, from an image.
+    @JsonTypeName("copy.rebuild")
     record Rebuild(InstanceKey instance, InstanceSource source, List<String> snapshots)
             implements CopyRequest {
         public Rebuild {
@@ -96,6 +100,7 @@ public sealed interface CopyRequest extends PlanRequest {
     }
 
     /// Moves an instance to another pool.
+    @JsonTypeName("copy.to-pool")
     record ToPool(InstanceKey instance, PoolMove move) implements CopyRequest {
         @Override
         public Footprint touches(PlanFacts facts) {
@@ -109,6 +114,7 @@ public sealed interface CopyRequest extends PlanRequest {
     }
 
     /// Moves an instance to another project.
+    @JsonTypeName("copy.to-project")
     record ToProject(InstanceKey instance, ProjectMove move) implements CopyRequest {
         @Override
         public Footprint touches(PlanFacts facts) {

@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.instances.iso;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.model.internal.planning.Footprint;
 import dev.pileus.model.internal.planning.Need;
 import dev.pileus.model.internal.planning.PlanFacts;
@@ -25,6 +26,7 @@ public sealed interface IsoRequest extends PlanRequest {
     }
 
     /// Uploads a file of this computer as a volume.
+    @JsonTypeName("iso.upload")
     record Upload(Entity.Volume subject, Path file) implements IsoRequest {
         @Override
         public Footprint touches(PlanFacts facts) {
@@ -38,6 +40,7 @@ public sealed interface IsoRequest extends PlanRequest {
     }
 
     /// Removes the device that holds an ISO.
+    @JsonTypeName("iso.eject")
     record Eject(InstanceKey instance, String device) implements IsoRequest {
         @Override
         public Entity subject() {
