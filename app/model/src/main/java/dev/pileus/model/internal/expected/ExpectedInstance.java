@@ -159,12 +159,11 @@ public final class ExpectedInstance implements Postcondition {
     }
 
     /// Incus reports Running while it cleans up after an init that has exited; the process ID is
-    /// then -1. An evacuation or restore of several instances does not ask for each one's.
+    /// then -1. The clean-up may also have ended since the instance was read.
     private boolean hasLostInit(Instance instance, Reading now) {
-        return !terms.listed()
-                && !instance.isVirtualMachine()
+        return !instance.isVirtualMachine()
                 && Reads.ifFound(() -> new InstanceReads(now).state(goal.key()))
-                        .filter(state -> state.pid() < 0)
+                        .filter(state -> state.pid() < 0 || state.statusCode() == StatusCode.STOPPED)
                         .isPresent();
     }
 

@@ -31,6 +31,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ExpectedResultsTest {
     private static final Messages ENGLISH = new Messages(Language.ENGLISH, Clock.systemUTC());
@@ -85,7 +87,25 @@ class ExpectedResultsTest {
     }
 
     @Test
-    void anEvacuationOfTenCostsThreeRequestsAndATwentiethOfItsTime() {
+    void anEvacuationOfTenCostsARequestForEachAndATwentiethOfItsTime() {
+        assertThat(evacuationOfTen().confirm().isAsPlanned()).isTrue();
+        assertThat(server.requests()).hasSize(13);
+        assertThat(timer.now()).isEqualTo(Duration.ofMillis(200));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"status_code\":103,\"pid\":-1}", "{\"status_code\":102,\"pid\":0}"})
+    void anEvacuationOfTenNoticesOneInitThatHasExited(String state) {
+        var readBack = evacuationOfTen();
+        answer("/1.0/instances/c7/state", state);
+
+        assertThat(readBack.confirm().problems())
+                .singleElement()
+                .satisfies(finding ->
+                        assertThat(finding.row()).contains(new InstanceKey("default", "c7")));
+    }
+
+    private ReadBack evacuationOfTen() {
         var names = IntStream.range(0, 10).mapToObj(index -> "c" + index).toArray(String[]::new);
         var before = three().running("m1", names).image();
         var plan = EvacuationPlan.of(before, "m1", EvacuationMode.AUTOMATIC);
@@ -100,12 +120,11 @@ class ExpectedResultsTest {
         var after = three().status("Evacuated", "m1").running("m2", names);
         answer("/1.0/instances", json(after.image().instances()));
         members(after);
-
+        for (var name : names) {
+            answer("/1.0/instances/" + name + "/state", state(1));
+        }
         readBack.expect(expected);
-
-        assertThat(readBack.confirm().isAsPlanned()).isTrue();
-        assertThat(server.requests()).hasSize(3);
-        assertThat(timer.now()).isEqualTo(Duration.ofMillis(200));
+        return readBack;
     }
 
     @Test
