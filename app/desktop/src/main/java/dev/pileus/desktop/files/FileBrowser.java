@@ -8,6 +8,7 @@ import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.theme.internal.FileDialogs;
 import dev.pileus.desktop.theme.internal.Widgets;
 import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.internal.files.PrivateFiles;
 import dev.pileus.model.internal.instances.FileTransfer.Downloaded;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -194,9 +195,12 @@ public final class FileBrowser {
 
     public void failed(Throwable failure) {
         line.fail(
-                failure instanceof FileAlreadyExistsException present
-                        ? Phrase.of("instances.files.present", present.getFile())
-                        : ErrorTexts.of(failure));
+                switch (failure) {
+                    case FileAlreadyExistsException present ->
+                            Phrase.of("instances.files.present", present.getFile());
+                    case PrivateFiles.ExposedException exposed -> exposed.words();
+                    default -> ErrorTexts.of(failure);
+                });
     }
 
     private void fetchSelected() {

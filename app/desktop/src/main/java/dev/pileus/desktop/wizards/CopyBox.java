@@ -1,8 +1,9 @@
 package dev.pileus.desktop.wizards;
 
-import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.desktop.theme.internal.FileDialogs;
 import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.model.internal.exports.ArchiveTransfer;
+import dev.pileus.model.internal.files.PrivateFiles;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
@@ -58,13 +59,13 @@ public final class CopyBox {
     }
 
     /// Writes the text to a file and returns the button's new label: saved, or the error. The text
-    /// may be a token, so on POSIX file systems only the file's owner can read it.
+    /// may be a token, so only the file's owner can read it.
     private static Phrase saved(Path file, String text) {
         try {
-            DurableFiles.write(file, text, "rw-------");
+            PrivateFiles.write(file, text);
             return Phrase.of("wizard.saved");
         } catch (IOException unwritable) {
-            return Phrase.of("wizard.unsaved", String.valueOf(unwritable.getMessage()));
+            return Phrase.of("wizard.unsaved", ArchiveTransfer.reason(unwritable));
         }
     }
 

@@ -1,12 +1,14 @@
 package dev.pileus.model.exports;
 
 import dev.pileus.api.Operation;
+import dev.pileus.trust.files.DirectoryTree;
 import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.client.BackupCalls.ExportOptions;
 import dev.pileus.client.BackupCalls.ExportProgress;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
+import dev.pileus.model.internal.files.PrivateFiles;
 import dev.pileus.model.internal.steps.ContextTask;
 import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.plan.StockCommands;
@@ -24,7 +26,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -135,10 +136,14 @@ public record ExportPlan(
         if (!replaces && Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             throw new FileAlreadyExistsException(file.toString());
         }
-        // Downloads to a temporary name: the API client overwrites its target, and a file with the
-        // final name may appear meanwhile.
-        var complete = file.resolveSibling(".export-" + UUID.randomUUID());
+        var folder = DurableFiles.directory(file);
+        PrivateFiles.check(folder);
+        // Downloads into a temporary folder: the API client overwrites its target, and a file with
+        // the final name may appear meanwhile.
+        var drafts = Files.createTempDirectory(folder, ".export-");
+        var complete = drafts.resolve("archive");
         try {
+            PrivateFiles.restrictAcl(drafts);
             ArchiveTransfer.onServer(
                     () -> download(context.server(), complete, new Reporter(file, context)));
             if (replaces) {
@@ -150,7 +155,7 @@ public record ExportPlan(
         } catch (UncheckedIOException local) {
             throw Objects.requireNonNull(local.getCause());
         } finally {
-            Files.deleteIfExists(complete);
+            DirectoryTree.delete(drafts);
         }
     }
 

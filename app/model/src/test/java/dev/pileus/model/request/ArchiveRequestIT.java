@@ -25,6 +25,7 @@ import dev.pileus.testkit.Command;
 import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
+import dev.pileus.testkit.OpenShare;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealIncus;
@@ -260,6 +261,12 @@ class ArchiveRequestIT {
         assertThat(BackupArchive.peek(file, false))
                 .isEqualTo(new BackupArchive("web", "container"));
         fillsTheDisk(console);
+        try (var share = OpenShare.mount()) {
+            var open = share.folder().resolve("web.tar");
+            assertThat(refusal(console, new ArchiveRequest.Export(WEB, open, false, false)))
+                    .contains("Other users could read");
+            assertThat(share.folder()).isEmptyDirectory();
+        }
         assertThat(console.client.instances().listBackups("default", "web")).isEmpty();
         var stored = cluster.member("m2").stateDir().resolve("backups");
         await().atMost(LiveRequests.TIMEOUT)
@@ -273,6 +280,7 @@ class ArchiveRequestIT {
 
     private boolean hasFileOfAtLeast(int bytes) {
         return Stream.of(Objects.requireNonNull(folder.toFile().listFiles()))
+                .flatMap(drafts -> Stream.ofNullable(drafts.listFiles()).flatMap(Stream::of))
                 .anyMatch(file -> file.length() >= bytes);
     }
 

@@ -8,6 +8,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.client.Timeouts;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.internal.files.PrivateFiles;
 import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
@@ -162,6 +163,7 @@ public final class ArchiveTransfer {
         return switch (failure) {
             case LimitedInput.LimitException large ->
                     Phrase.of("exports.file.large", new Phrase.Bytes(large.limit()));
+            case PrivateFiles.ExposedException exposed -> exposed.words();
             case AccessDeniedException _ -> Phrase.of("exports.file.denied");
             case NoSuchFileException _ -> Phrase.of("exports.folder.none");
             case FileSystemException other when other.getReason() != null ->

@@ -36,19 +36,18 @@ final class FileDownload extends LocalDownload {
             throw new IOException(source + " is not a regular file");
         }
         var part = drafts.resolve("part");
-        if (entry.filter(Entry::isFolder).isPresent()) {
-            fill(source, Files.createDirectory(part));
+        if (entry.isEmpty()) {
+            files.download(source, part, progress.apply(name(source), OptionalLong.empty()));
+        } else if (entry.get().isFolder()) {
+            fill(source, entry.get(), Files.createDirectory(part));
         } else {
-            var size = entry.map(Entry::size).orElse(OptionalLong.empty());
-            files.download(source, part, progress.apply(name(source), size));
-            if (entry.isPresent()) {
-                keepMode(entry.get(), part);
-            }
+            download(source, entry.get(), Files.createFile(part));
         }
         return part;
     }
 
-    private void fill(String folder, Path target) throws IOException {
+    private void fill(String folder, Entry own, Path target) throws IOException {
+        protect(mode(own), target);
         var entries = files.list(folder);
         var local = new LocalFolder(target, entries.keySet());
         for (var listed : entries.entrySet()) {
@@ -62,38 +61,36 @@ final class FileDownload extends LocalDownload {
             } else if (entry.isFolder()) {
                 var place = local.createDirectory(name);
                 recordName(source, place);
-                fill(source, place);
+                fill(source, entry, place);
             } else {
                 copy(source, entry, local.createFile(name));
             }
         }
+        keepMode(mode(own), target);
     }
 
+    /// Records a file that the server refuses as missing.
     private void copy(String source, Entry entry, Path place) throws IOException {
-        if (isDownloaded(source, entry, place)) {
-            keepMode(entry, place);
+        try {
+            download(source, entry, place);
             recordName(source, place);
-        } else {
+        } catch (ClientException failure) {
+            if (!(failure.failure() instanceof Failure.Refused)) {
+                throw failure;
+            }
+            Files.deleteIfExists(place);
             recordMissing(source);
         }
     }
 
-    private static void keepMode(Entry entry, Path copy) throws IOException {
-        if (entry.mode().matches("[0-7]{1,4}")) {
-            keepMode(Integer.parseInt(entry.mode(), 8), copy);
-        }
+    private void download(String source, Entry entry, Path target) throws IOException {
+        protect(mode(entry), target);
+        files.download(source, target, progress.apply(name(source), entry.size()));
+        keepMode(mode(entry), target);
     }
 
-    private boolean isDownloaded(String source, Entry entry, Path target) throws IOException {
-        try {
-            files.download(source, target, progress.apply(name(source), entry.size()));
-            return true;
-        } catch (ClientException failure) {
-            if (failure.failure() instanceof Failure.Refused) {
-                Files.deleteIfExists(target);
-                return false;
-            }
-            throw failure;
-        }
+    /// Takes a file whose mode the server does not tell for private.
+    private static int mode(Entry entry) {
+        return entry.mode().matches("[0-7]{1,4}") ? Integer.parseInt(entry.mode(), 8) : 0;
     }
 }

@@ -3,6 +3,7 @@ package dev.pileus.model.internal.instances;
 import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.base.internal.FileNames;
 import dev.pileus.base.internal.LocalFolder;
+import dev.pileus.model.internal.files.PrivateFiles;
 import dev.pileus.model.internal.instances.FileTransfer.Downloaded;
 import dev.pileus.trust.files.DirectoryTree;
 import java.io.IOException;
@@ -98,6 +99,15 @@ public abstract class LocalDownload {
     protected final void recordName(String source, Path place) {
         if (LocalFolder.isRenamed(name(source), place)) {
             renamed.put(source, String.valueOf(place.getFileName()));
+        }
+    }
+
+    /// Prepares the empty draft of a file or folder whose original not everybody may read.
+    ///
+    /// @throws PrivateFiles.ExposedException if the copy would be open to other users
+    protected static void protect(int mode, Path draft) throws IOException {
+        if ((mode & 0004) == 0) {
+            PrivateFiles.protect(draft);
         }
     }
 

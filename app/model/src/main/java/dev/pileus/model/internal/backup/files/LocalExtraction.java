@@ -131,6 +131,10 @@ public final class LocalExtraction extends LocalDownload {
                     recordName(entry.path(), place);
                     places.put(entry.path(), place);
                 }
+                var created = places.get(entry.path());
+                if (created != null) {
+                    protect(entry.mode(), created);
+                }
             }
         }
 

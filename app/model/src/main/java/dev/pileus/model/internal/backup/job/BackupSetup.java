@@ -6,6 +6,7 @@ import dev.pileus.model.internal.backup.restic.ResticLocation;
 import dev.pileus.model.internal.backup.retention.RetentionPolicy;
 import dev.pileus.model.internal.backup.run.BackupSettings;
 import dev.pileus.model.internal.backup.run.Consistency;
+import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.internal.backup.store.OwnerFiles;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
@@ -150,6 +151,10 @@ public record BackupSetup(
         }
         try {
             if (!isTest()) {
+                var exposure = new BackupFolder(path()).exposure();
+                if (exposure.isPresent()) {
+                    throw new FailedException(exposure.get().sentences());
+                }
                 OwnerFiles.touch(path().resolve(MARKER));
             }
         } catch (IOException e) {

@@ -1,6 +1,7 @@
 package dev.pileus.model.internal.backup.store;
 
 import dev.pileus.model.internal.exports.ArchiveTransfer;
+import dev.pileus.model.internal.files.PrivateFiles;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.io.IOException;
@@ -64,8 +65,8 @@ public record BackupFolder(Path path) implements BackupStore {
         return Files.isDirectory(path);
     }
 
-    /// Refuses a folder whose parent is missing, as that of an unmounted disk is, and a first
-    /// backup into a repository whose `restic:` was forgotten.
+    /// Refuses a folder whose parent is missing, as that of an unmounted disk is, a first backup
+    /// into a repository whose `restic:` was forgotten, and a folder whose files others can read.
     @Override
     public Optional<Remark> obstacle() {
         var existing =
@@ -80,12 +81,26 @@ public record BackupFolder(Path path) implements BackupStore {
             return Optional.of(Remark.danger("backup.folder.repository", location()));
         }
         return Files.isWritable(existing)
-                ? Optional.empty()
+                ? exposure()
                 : Optional.of(
                         Remark.danger(
                                 "backup.folder.unwritable",
                                 existing.toString(),
                                 Phrase.of("exports.file.denied")));
+    }
+
+    /// Refuses this folder if others can read the files in it, or in its parent while it is missing.
+    public Optional<Remark> exposure() {
+        try {
+            PrivateFiles.check(exists() ? path : path.resolveSibling(""));
+            return Optional.empty();
+        } catch (PrivateFiles.ExposedException exposed) {
+            return Optional.of(
+                    Remark.danger("backupsettings.exposed", location(), exposed.words()));
+        } catch (IOException _) {
+            // The disk may be full of what the run will clear. The draft checks again.
+            return Optional.empty();
+        }
     }
 
     /// Returns whether this is a restic repository, and holds no backup as a folder.

@@ -1,6 +1,7 @@
 package dev.pileus.model.internal.backup.store;
 
 import dev.pileus.base.internal.DurableFiles;
+import dev.pileus.model.internal.files.PrivateFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ record FolderDraft(BackupFolder folder, String id, Path directory) implements Ba
                 remove(folder.path().resolve(name));
             }
         }
+        PrivateFiles.check(folder.path());
         var taken =
                 BackupFolder.entries(folder.path()).stream()
                         .map(entry -> String.valueOf(entry.getFileName()))

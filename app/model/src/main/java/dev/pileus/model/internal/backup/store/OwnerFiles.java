@@ -1,20 +1,15 @@
 package dev.pileus.model.internal.backup.store;
 
 import dev.pileus.base.internal.DurableFiles;
+import dev.pileus.model.internal.files.PrivateFiles;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.AclEntry;
-import java.nio.file.attribute.AclEntryFlag;
-import java.nio.file.attribute.AclEntryPermission;
-import java.nio.file.attribute.AclEntryType;
-import java.nio.file.attribute.AclFileAttributeView;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.List;
 
 /// Creates files and folders for their owner alone. Never changes a mode afterwards, which many
 /// shares and removable disks refuse.
@@ -28,19 +23,7 @@ public final class OwnerFiles {
         }
         createFolder(DurableFiles.directory(folder));
         Files.createDirectories(folder, mode(folder, "rwx------"));
-        var acl = Files.getFileAttributeView(folder, AclFileAttributeView.class);
-        if (acl != null && Files.getFileStore(folder).supportsFileAttributeView("acl")) {
-            acl.setAcl(
-                    List.of(
-                            AclEntry.newBuilder()
-                                    .setType(AclEntryType.ALLOW)
-                                    .setPrincipal(acl.getOwner())
-                                    .setPermissions(AclEntryPermission.values())
-                                    .setFlags(
-                                            AclEntryFlag.FILE_INHERIT,
-                                            AclEntryFlag.DIRECTORY_INHERIT)
-                                    .build()));
-        }
+        PrivateFiles.restrictAcl(folder);
         DurableFiles.syncName(folder);
     }
 
