@@ -56,6 +56,20 @@ public record Server(
                 environment);
     }
 
+    public Server withConfig(Map<String, String> other) {
+        return new Server(
+                other,
+                apiExtensions,
+                apiStatus,
+                apiVersion,
+                auth,
+                isPublic,
+                authMethods,
+                authUserName,
+                authUserMethod,
+                environment);
+    }
+
     public Product product() {
         return Product.of(environment.server());
     }

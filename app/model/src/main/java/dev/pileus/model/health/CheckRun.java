@@ -5,6 +5,7 @@ import dev.pileus.api.StatusCode;
 import dev.pileus.api.Warning;
 import dev.pileus.model.health.internal.CheckFinding;
 import dev.pileus.model.health.internal.CheckId;
+import dev.pileus.model.internal.state.ClusterKeys;
 import dev.pileus.model.internal.state.IdentityView;
 import dev.pileus.model.internal.text.LinkTexts;
 import dev.pileus.model.plan.Doubt;
@@ -147,6 +148,13 @@ final class CheckRun {
                         && image.link() instanceof Link.Connected(var endpoint, _)
                         && endpoint.startsWith("https:")
                         && !image.server().config().containsKey("core.https_address"));
+    }
+
+    /// Returns whether the cluster-wide keys are known; otherwise records why the check cannot run.
+    boolean hasSettings() {
+        return has()
+                && hasAdministrator()
+                && (ClusterKeys.areKnownIn(image) || couldNotCheck(Phrase.of("health.gap.keys")));
     }
 
     /// Returns a server setting; empty if it is not set.

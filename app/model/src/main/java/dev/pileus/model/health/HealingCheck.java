@@ -20,7 +20,7 @@ final class HealingCheck implements HealthCheck {
             return;
         }
         var threshold = run.setting(KEY);
-        if (!run.hasAdministrator() || threshold.matches("0*") || !run.has(Part.POOLS)) {
+        if (!run.hasSettings() || threshold.matches("0*") || !run.has(Part.POOLS)) {
             return;
         }
         boolean shared =

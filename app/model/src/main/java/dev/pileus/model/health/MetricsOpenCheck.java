@@ -12,7 +12,7 @@ final class MetricsOpenCheck implements HealthCheck {
     @Override
     public void run(CheckRun run) {
         var value = run.setting(KEY);
-        if (run.has() && run.hasAdministrator() && !value.isEmpty() && !Flags.isOn(value)) {
+        if (run.hasSettings() && !value.isEmpty() && !Flags.isOn(value)) {
             run.found(
                     Severity.WARNING,
                     Finding.CLUSTER,

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /// The cautions for changing a server key that depend only on its name and new value, not on the
 /// cluster's state.
-final class KeyCautions {
+public final class KeyCautions {
 
     private static final String ANY = "(?s).*";
     private static final String SET = "(?s).+";
@@ -51,8 +51,8 @@ final class KeyCautions {
                                 Phrase.of("settings.caution." + rule.text() + ".detail")));
     }
 
-    static boolean canLockOut(SettingChange change) {
-        return rule(change).filter(Rule::locksOut).isPresent();
+    public static boolean canLockOut(String key) {
+        return RULES.stream().anyMatch(rule -> rule.locksOut() && rule.key().matcher(key).matches());
     }
 
     private static Optional<Rule> rule(SettingChange change) {

@@ -4,7 +4,6 @@ import static java.util.Map.entry;
 
 import dev.pileus.model.store.ClusterImage;
 import java.util.Map;
-import java.util.Set;
 
 /// The names, defaults and scopes of the server keys that Incus, LXD and our engine have in common.
 public final class ServerKeys {
@@ -53,35 +52,12 @@ public final class ServerKeys {
                     entry("core.trust_ca_certificates", "false"),
                     entry("network.ovn.integration_bridge", "br-int"));
 
-    private static final Set<String> LOCAL =
-            Set.of(
-                    HTTPS_ADDRESS,
-                    CLUSTER_ADDRESS,
-                    "core.bgp_address",
-                    "core.bgp_routerid",
-                    "core.debug_address",
-                    "core.dns_address",
-                    "core.metrics_address",
-                    "core.storage_buckets_address",
-                    "core.syslog_socket",
-                    "maas.machine",
-                    "network.ovs.connection",
-                    "storage.backups_volume",
-                    "storage.images_volume",
-                    "storage.linstor.satellite.name",
-                    "storage.logs_volume");
-
     private ServerKeys() {}
 
     /// Returns the value that servers use while a key is unset; empty if there is none or it is not
     /// known.
     public static String defaultOf(String key) {
         return DEFAULTS.getOrDefault(key, "");
-    }
-
-    /// Returns whether a key is known to have its own value on each member.
-    public static boolean isLocal(String key) {
-        return LOCAL.contains(key);
     }
 
     /// Returns whether a key is known to have one value for the whole cluster.

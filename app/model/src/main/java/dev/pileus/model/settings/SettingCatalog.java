@@ -1,6 +1,7 @@
 package dev.pileus.model.settings;
 
 import dev.pileus.api.ConfigKeys;
+import dev.pileus.model.internal.server.LocalKeys;
 import dev.pileus.model.internal.settings.KeyTemplates;
 import dev.pileus.model.server.Capabilities;
 import dev.pileus.model.text.Messages;
@@ -71,7 +72,7 @@ public record SettingCatalog(Map<String, SettingKey> keys, boolean described) {
                 name,
                 told.type(),
                 usual.equals("-") ? "" : usual.replace("`", ""),
-                ServerKeys.isLocal(name)
+                LocalKeys.contains(name)
                         || (told.scope().equals("local") && !ServerKeys.isGlobal(name)),
                 Phrase.verbatim(told.summary().replace("`", "")));
     }
@@ -127,7 +128,7 @@ public record SettingCatalog(Map<String, SettingKey> keys, boolean described) {
 
     private static SettingKey unknown(String name) {
         return new SettingKey(
-                name, "", "", ServerKeys.isLocal(name), Phrase.of("settings.keys.unknown"));
+                name, "", "", LocalKeys.contains(name), Phrase.of("settings.keys.unknown"));
     }
 
     /// Returns whether every word of a search is in the name or the description of a key.

@@ -1,5 +1,6 @@
 package dev.pileus.model.settings;
 
+import dev.pileus.model.internal.server.LocalKeys;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 
@@ -19,7 +20,7 @@ public record SettingKey(
                 name,
                 SettingValues.typeOf(name),
                 ServerKeys.defaultOf(name),
-                ServerKeys.isLocal(name),
+                LocalKeys.contains(name),
                 Phrase.of("settings.key." + name));
     }
 

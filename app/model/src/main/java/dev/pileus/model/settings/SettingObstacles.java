@@ -1,5 +1,6 @@
 package dev.pileus.model.settings;
 
+import dev.pileus.model.internal.server.LocalKeys;
 import dev.pileus.model.placement.ScriptletProblem;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.store.ClusterImage;
@@ -71,7 +72,7 @@ final class SettingObstacles {
             return Optional.of(Phrase.of("settings.obstacle.clusterAddress"));
         }
         if (change.member().isEmpty()) {
-            return when(clustered && ServerKeys.isLocal(key), Phrase.of("settings.obstacle.local"));
+            return when(clustered && LocalKeys.contains(key), Phrase.of("settings.obstacle.local"));
         }
         if (ServerKeys.isGlobal(key)) {
             return Optional.of(Phrase.of("settings.obstacle.global"));

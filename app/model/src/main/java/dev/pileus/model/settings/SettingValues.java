@@ -2,6 +2,7 @@ package dev.pileus.model.settings;
 
 import static java.util.Map.entry;
 
+import dev.pileus.model.internal.server.LocalKeys;
 import dev.pileus.model.text.Phrase;
 import java.util.Map;
 import java.util.Optional;
@@ -97,7 +98,7 @@ public final class SettingValues {
     }
 
     private static Optional<Rule> rule(String key, String type) {
-        if (ServerKeys.isLocal(key) && key.endsWith("_address")) {
+        if (LocalKeys.contains(key) && key.endsWith("_address")) {
             return Optional.of(LISTENER);
         }
         return Optional.ofNullable(RULES.get(key))

@@ -5,6 +5,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.internal.state.ClusterKeys;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
@@ -53,7 +54,7 @@ public record SettingsPlan(
                 risks.verdicts(),
                 risks.cautions(),
                 SettingObstacles.of(image, changes),
-                changes.stream().anyMatch(KeyCautions::canLockOut),
+                changes.stream().map(SettingChange::key).anyMatch(KeyCautions::canLockOut),
                 commands);
     }
 
@@ -175,7 +176,7 @@ public record SettingsPlan(
         try {
             byMember()
                     .forEach((member, some) -> {
-                        var stored = server.server().get(member).value().config();
+                        var stored = ClusterKeys.read(server, member).server().config();
                         for (var change : some) {
                             var now = stored.getOrDefault(change.key(), "");
                             reverse.add(

@@ -10,6 +10,7 @@ import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.readback.Reading;
 import dev.pileus.model.internal.readback.ResultFinding;
+import dev.pileus.model.internal.state.ClusterKeys;
 import dev.pileus.model.internal.stored.Stored;
 import dev.pileus.model.text.Phrase;
 import java.util.HashMap;
@@ -40,7 +41,7 @@ record SettingsWrite(String member, List<SettingChange> changes)
 
     private void write(ServerApi server) {
         var present = server.server().get(member);
-        var config = present.value().config();
+        var config = ClusterKeys.complete(server, present.value()).server().config();
         var wanted = unmasked(config);
         for (var change : changes) {
             if (change.conflictsWith(config)) {
@@ -110,12 +111,12 @@ record SettingsWrite(String member, List<SettingChange> changes)
                 new Stored.Check(
                         saved.expected(), now -> read(now).isTrusted() ? saved.check(now) : cutOff);
         return List.of(
-                changes.stream().anyMatch(KeyCautions::canLockOut)
+                changes.stream().map(SettingChange::key).anyMatch(KeyCautions::canLockOut)
                         ? Stored.ifUnread(trusted, _ -> Optional.of(cutOff.soFar()))
                         : trusted);
     }
 
     private Server read(Reading now) {
-        return now.shared(server -> server.server().get(member).value(), member);
+        return now.shared(server -> ClusterKeys.read(server, member).server(), member);
     }
 }

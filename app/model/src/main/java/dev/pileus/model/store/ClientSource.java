@@ -31,6 +31,7 @@ import dev.pileus.client.ServerClient;
 import dev.pileus.client.Timeouts;
 import dev.pileus.client.login.internal.LoginProblem;
 import dev.pileus.model.internal.calls.Reads;
+import dev.pileus.model.internal.state.ClusterKeys;
 import dev.pileus.model.server.AccessList;
 import dev.pileus.model.server.Capabilities;
 import dev.pileus.model.server.Capabilities.Listing;
@@ -66,6 +67,11 @@ public final class ClientSource implements ClusterSource {
         return server.isTrusted() && server.authUserName().isEmpty()
                 ? namingCaller(server)
                 : server;
+    }
+
+    @Override
+    public ClusterKeys clusterKeys(Server own) {
+        return ClusterKeys.complete(api, own);
     }
 
     /// Adds the fingerprint of the client's certificate as the user name, which LXD 5.0 omits.

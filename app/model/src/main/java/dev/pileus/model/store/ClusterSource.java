@@ -19,6 +19,7 @@ import dev.pileus.api.Resources;
 import dev.pileus.api.Server;
 import dev.pileus.api.StoragePool;
 import dev.pileus.api.Warning;
+import dev.pileus.model.internal.state.ClusterKeys;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,11 @@ import tools.jackson.databind.JsonNode;
 /// be called from several threads at once, and throws [TroubleException] when it cannot read.
 public interface ClusterSource {
     Server server();
+
+    /// Corrects the cluster-wide keys in an answer of [#server]; never fails.
+    default ClusterKeys clusterKeys(Server own) {
+        return new ClusterKeys(own, true);
+    }
 
     Cluster cluster();
 

@@ -2,6 +2,8 @@ package dev.pileus.model.store;
 
 import dev.pileus.api.Cluster;
 import dev.pileus.api.Server;
+import dev.pileus.model.internal.server.InternalCapabilities;
+import dev.pileus.model.internal.state.ClusterKeys;
 import dev.pileus.model.store.Trouble.TroubleException;
 import dev.pileus.model.store.UnreadPart.Part;
 import java.util.List;
@@ -18,10 +20,15 @@ final class PartReads {
     static Consumer<ClusterImageDraft> fetch(ClusterSource source, Part part) {
         return switch (part) {
             case SERVER -> {
-                var server = source.server();
-                var cluster = clusterOf(source, server);
-                yield set(server, ClusterImageDraft::server)
-                        .andThen(set(cluster, ClusterImageDraft::cluster));
+                var keys = source.clusterKeys(source.server());
+                var cluster = clusterOf(source, keys.server());
+                yield draft -> {
+                    draft.server(keys.server());
+                    draft.cluster(cluster);
+                    if (new InternalCapabilities(keys.server()).mayMissClusterKeys()) {
+                        draft.observe(new ClusterKeys.Observed(keys.known()));
+                    }
+                };
             }
             case MEMBERS -> throw new IllegalArgumentException("The members are read first");
             case GROUPS -> set(source.groups(), ClusterImageDraft::groups);

@@ -11,6 +11,15 @@ public record InternalCapabilities(Server server) {
         return server.has("authorization_scriptlet");
     }
 
+    /// Returns whether this member may report the keys that it had before its join instead of the
+    /// cluster's. Only an administrator sees any, and with them the member's address.
+    public boolean mayMissClusterKeys() {
+        return server.product() == Product.LXD
+                && server.environment().serverVersion().startsWith("5.0.")
+                && server.environment().serverClustered()
+                && server.config().containsKey("cluster.https_address");
+    }
+
     /// Returns whether a standalone server drops the connection when its offline threshold is set.
     public boolean needsClusterForOfflineThreshold() {
         return server.product() == Product.INCUS;

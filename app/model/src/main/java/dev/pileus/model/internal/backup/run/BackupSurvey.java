@@ -17,6 +17,7 @@ import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.internal.backup.store.SavedSettings;
 import dev.pileus.model.internal.calls.Reads;
 import dev.pileus.model.internal.server.InternalCapabilities;
+import dev.pileus.model.internal.state.ClusterKeys;
 import dev.pileus.model.server.Capabilities;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -57,7 +58,8 @@ record BackupSurvey(
     /// @throws ClientException if the server, its members or its projects cannot be read
     static BackupSurvey read(ServerApi api, BackupScope scope) {
         var reads = new SurveyReads();
-        var server = api.server().get();
+        var keys = ClusterKeys.complete(api, api.server().get());
+        var server = keys.server();
         var listed =
                 server.environment().serverClustered()
                         ? api.members().list()
@@ -77,7 +79,7 @@ record BackupSurvey(
         var settings =
                 scope.isEverything()
                         ? new SettingsReader(api, reads, view.seesSettings())
-                                .read(server.config(), reachable, listed, inventory)
+                                .read(keys, reachable, listed, inventory)
                         : SavedSettings.NONE;
         var selected = inventory.selected();
         members.stream()

@@ -9,6 +9,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.internal.backup.store.BackupOmission.Reason;
 import dev.pileus.model.internal.backup.store.SavedSettings;
 import dev.pileus.model.internal.calls.Reads;
+import dev.pileus.model.internal.state.ClusterKeys;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Map;
@@ -24,18 +25,21 @@ record SettingsReader(ServerApi api, SurveyReads reads, boolean seesSettings) {
 
     /// Lists the clients and images; blocks.
     ///
-    /// @param config the keys of the server that answers
+    /// @param cluster the keys of the server that answers
     /// @param reachable see [BackupSurvey#reachable]
     SavedSettings read(
-            Map<String, String> config,
+            ClusterKeys cluster,
             Map<String, Map<String, String>> reachable,
             List<ClusterMember> members,
             ScopeContents inventory) {
+        if (!cluster.known()) {
+            reads.omit(Reason.UNREAD, "/1.0", "The oldest member did not report the cluster's keys");
+        }
         var local = new TreeMap<>(reachable);
         local.replaceAll((_, keys) -> keys(keys, true));
         return new SavedSettings(
                 SavedSettings.VERSION,
-                keys(config, false),
+                keys(cluster.server().config(), false),
                 local,
                 members,
                 seesSettings ? clients() : List.of(),

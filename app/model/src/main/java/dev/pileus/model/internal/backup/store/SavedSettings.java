@@ -6,7 +6,7 @@ import dev.pileus.api.Image;
 import dev.pileus.api.Json;
 import dev.pileus.api.internal.LimitedParser;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.settings.ServerKeys;
+import dev.pileus.model.internal.server.LocalKeys;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.util.Collections;
@@ -94,7 +94,7 @@ public record SavedSettings(
     }
 
     public static boolean isLocal(String key) {
-        return ServerKeys.isLocal(key) || namesVolume(key);
+        return LocalKeys.contains(key) || namesVolume(key);
     }
 
     /// Returns how the relative paths of an image's files begin.
