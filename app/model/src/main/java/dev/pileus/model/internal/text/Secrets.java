@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 public final class Secrets {
     private static final Pattern SECRET_KEY =
             Pattern.compile(
-                    "(?i).*(password|passwd|passphrase|secret).*|.*[._-](token|key|credential)"
+                    "(?i).*(password|passwd|passphrase|secret).*|.*[._-](token|key|credential|hmac)"
                             + "|acme\\.provider\\.environment");
 
     /// Matches a URL that holds a password, such as that of a proxy.

@@ -19,16 +19,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /// Plans the server keys of a restore, and names those that it leaves out. Shows no value.
 record ServerKeySteps(
         SettingsRestore settings, TargetSurvey target, RestoreMapping mapping, RestoreDraft draft) {
-    private static final Pattern OF_OLD_SITE =
-            Pattern.compile(
-                    "(core|cluster)\\.\\w+_address|core\\.(bgp_routerid|proxy_.*)"
-                            + "|(network\\.ov[ns]|storage\\.linstor|maas)\\..*");
-
     /// Why a key is left out.
     private enum Left {
         ADDRESSES,
@@ -101,11 +95,10 @@ record ServerKeySteps(
 
     private Optional<Left> whyLeft(SettingChange change) {
         var key = change.key();
-        if (OF_OLD_SITE.matcher(key).matches()) {
+        if (SavedSettings.isOfSite(key)) {
             return Optional.of(Left.ADDRESSES);
         }
-        // A trust password would admit clients that the plan cannot name.
-        if (key.equals("core.trust_password") || plan(List.of(change)).canLockOut()) {
+        if (SavedSettings.decidesAccess(key)) {
             return Optional.of(Left.ACCESS);
         }
         if (SecretValues.isSecret(key) && change.after().equals("true")) {

@@ -49,6 +49,7 @@ record SettingsReader(ServerApi api, SurveyReads reads, boolean seesSettings) {
     private Map<String, String> keys(Map<String, String> config, boolean local) {
         var kept = new TreeMap<>(config);
         kept.keySet().removeIf(key -> !seesSettings || SavedSettings.isLocal(key) != local);
+        kept.replaceAll(SavedSettings::stored);
         return kept;
     }
 

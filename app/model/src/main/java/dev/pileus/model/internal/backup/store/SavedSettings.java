@@ -7,12 +7,15 @@ import dev.pileus.api.Json;
 import dev.pileus.api.internal.LimitedParser;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.server.LocalKeys;
+import dev.pileus.model.internal.text.Secrets;
+import dev.pileus.model.settings.KeyCautions;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import tools.jackson.core.JacksonException;
 
 /// The content of `settings.json`: what a cluster has beside its instances, volumes and their
@@ -35,6 +38,14 @@ public record SavedSettings(
     public static final String FILE = "settings.json";
     public static final SavedSettings NONE =
             new SavedSettings(VERSION, Map.of(), Map.of(), List.of(), List.of(), List.of());
+
+    /// Stands for a secret that no restore applies, so that a restore can still name its key.
+    private static final String NOT_SAVED = "(not saved)";
+
+    private static final Pattern OF_OLD_SITE =
+            Pattern.compile(
+                    "(core|cluster)\\.\\w+_address|core\\.(bgp_routerid|proxy_.*)"
+                            + "|(network\\.ov[ns]|storage\\.linstor|maas)\\..*");
 
     public SavedSettings {
         config = Collections.unmodifiableMap(new TreeMap<>(config));
@@ -91,6 +102,24 @@ public record SavedSettings(
     /// logs.
     public static boolean namesVolume(String key) {
         return key.matches("storage\\..+_volume");
+    }
+
+    /// Returns whether a server key names an address or a service of the site. None is restored.
+    public static boolean isOfSite(String key) {
+        return OF_OLD_SITE.matcher(key).matches();
+    }
+
+    /// Returns whether a server key could lock the user out, or admit clients that a plan cannot
+    /// name. None is restored.
+    public static boolean decidesAccess(String key) {
+        return key.equals("core.trust_password") || KeyCautions.canLockOut(key);
+    }
+
+    /// Returns what a backup stores of a server key's value.
+    public static String stored(String key, String value) {
+        return (isOfSite(key) || decidesAccess(key)) && Secrets.isSecret(key, value)
+                ? NOT_SAVED
+                : value;
     }
 
     public static boolean isLocal(String key) {
