@@ -25,6 +25,14 @@ final class SettingSpelling {
 
     private SettingSpelling() {}
 
+    /// Unsets a switch that is on by default by turning it on: LXD 5.0 reads an empty value as
+    /// `false`, and so would leave it off.
+    static String toSend(SettingChange change) {
+        return change.after().isEmpty() && ServerKeys.defaultOf(change.key()).equals("true")
+                ? "true"
+                : change.after();
+    }
+
     /// Returns a server's keys, with each value spelled as it was sent if it means the same. May
     /// read the metadata.
     static Map<String, String> asSent(ServerApi api, Server server, Map<String, String> sent) {

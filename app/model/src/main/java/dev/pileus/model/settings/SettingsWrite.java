@@ -48,7 +48,7 @@ record SettingsWrite(String member, List<SettingChange> changes)
                 throw new StepPlan.FailedException(
                         SettingObstacles.conflict(change, config).sentences());
             }
-            wanted.put(change.key(), change.after());
+            wanted.put(change.key(), SettingSpelling.toSend(change));
         }
         if (changes.stream().allMatch(change -> change.isMadeIn(config))) {
             return;
