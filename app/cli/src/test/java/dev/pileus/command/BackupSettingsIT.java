@@ -1,9 +1,9 @@
 package dev.pileus.command;
 
-import dev.pileus.client.ClientSettings;
-import dev.pileus.client.ServerClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.client.ClientSettings;
+import dev.pileus.client.ServerClient;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.internal.backup.store.SavedSettings;
 import dev.pileus.model.request.PlanningContext;

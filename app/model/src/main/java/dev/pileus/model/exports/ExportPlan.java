@@ -1,7 +1,6 @@
 package dev.pileus.model.exports;
 
 import dev.pileus.api.Operation;
-import dev.pileus.trust.files.DirectoryTree;
 import dev.pileus.base.internal.DurableFiles;
 import dev.pileus.client.BackupCalls.ExportOptions;
 import dev.pileus.client.BackupCalls.ExportProgress;
@@ -15,6 +14,7 @@ import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.trust.files.DirectoryTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;

@@ -52,7 +52,8 @@ public final class KeyCautions {
     }
 
     public static boolean canLockOut(String key) {
-        return RULES.stream().anyMatch(rule -> rule.locksOut() && rule.key().matcher(key).matches());
+        return RULES.stream()
+                .anyMatch(rule -> rule.locksOut() && rule.key().matcher(key).matches());
     }
 
     private static Optional<Rule> rule(SettingChange change) {

@@ -163,7 +163,8 @@ public final class ExpectedInstance implements Postcondition {
     private boolean hasLostInit(Instance instance, Reading now) {
         return !instance.isVirtualMachine()
                 && Reads.ifFound(() -> new InstanceReads(now).state(goal.key()))
-                        .filter(state -> state.pid() < 0 || state.statusCode() == StatusCode.STOPPED)
+                        .filter(state ->
+                                state.pid() < 0 || state.statusCode() == StatusCode.STOPPED)
                         .isPresent();
     }
 

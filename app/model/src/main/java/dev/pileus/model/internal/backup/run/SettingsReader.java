@@ -33,7 +33,8 @@ record SettingsReader(ServerApi api, SurveyReads reads, boolean seesSettings) {
             List<ClusterMember> members,
             ScopeContents inventory) {
         if (!cluster.known()) {
-            reads.omit(Reason.UNREAD, "/1.0", "The oldest member did not report the cluster's keys");
+            reads.omit(
+                    Reason.UNREAD, "/1.0", "The oldest member did not report the cluster's keys");
         }
         var local = new TreeMap<>(reachable);
         local.replaceAll((_, keys) -> keys(keys, true));

@@ -89,7 +89,8 @@ public record BackupFolder(Path path) implements BackupStore {
                                 Phrase.of("exports.file.denied")));
     }
 
-    /// Refuses this folder if others can read the files in it, or in its parent while it is missing.
+    /// Refuses this folder if others can read the files in it, or in its parent while it is
+    /// missing.
     public Optional<Remark> exposure() {
         try {
             PrivateFiles.check(exists() ? path : path.resolveSibling(""));
