@@ -8,9 +8,9 @@ import picocli.CommandLine.Option;
 final class ConsistencyOptions {
     @Option(
             names = "--consistency",
-            paramLabel = "snapshot|pause|stop",
+            paramLabel = "auto|snapshot|pause|stop",
             description =
-                    "what may be done to a running instance, unless its user.pileus.backup.consistency says otherwise; default: snapshot, which never interrupts it")
+                    "what may be done to a running instance, unless its user.pileus.backup.consistency says otherwise; default: auto, which pauses it unless one snapshot shows one moment")
     String mode = Consistency.DEFAULT.mode().id();
 
     @Option(

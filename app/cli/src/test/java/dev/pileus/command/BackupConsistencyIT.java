@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Backups of a container that keeps writing, imported with the stock client.
-/// `PILEUS_BACKUP_ROUNDS` sets how often a pause is tried on each server.
+/// `PILEUS_BACKUP_ROUNDS` sets how many default backups are taken on each server.
 class BackupConsistencyIT {
     private static final int ROUNDS =
             Integer.parseInt(System.getenv().getOrDefault("PILEUS_BACKUP_ROUNDS", "1"));
@@ -40,15 +40,19 @@ class BackupConsistencyIT {
 
     @Test
     @RealIncus
-    void onDirOnlyAPauseOrAStopGivesOneMoment() {
+    void onDirTheDefaultPauses() {
         try (var cluster = IncusCluster.start(ALONE)) {
             var backups = new BackupFixture(cluster, home);
             var db = pausesGiveOneMoment(backups, "default");
             db.stopWriting();
 
-            var result = backups.run("--before=touch /before", "--after=mv /before /after");
+            var result =
+                    backups.run(
+                            "--consistency=snapshot",
+                            "--before=touch /before",
+                            "--after=mv /before /after");
             assertThat(result.status()).as(result.toString()).isZero();
-            assertThat(result.out()).contains("instance (read while running)", "consistency=pause");
+            assertThat(result.out()).contains("instance (read while running)", "consistency auto");
             assertThat(methods(backups.latest())).containsExactly(Method.RUNNING, Method.RUNNING);
             assertThat(entries(backups.latest()))
                     .contains("rootfs/before\n")
@@ -57,7 +61,7 @@ class BackupConsistencyIT {
             assertThat(
                             backups.pileus("backup", "list", "--from=" + backups.folder(), "latest")
                                     .out())
-                    .contains("read while running", "consistency=pause");
+                    .contains("read while running", "consistency auto");
 
             backups.client("profile set default user.pileus.backup.consistency=halt");
             var refused = backups.run();
@@ -75,14 +79,14 @@ class BackupConsistencyIT {
     @Test
     @RealIncus
     @RealBtrfs
-    void onBtrfsTheDefaultTakesSnapshots() {
+    void onBtrfsTheDefaultPausesUnlessOneSnapshotIsEnough() {
         try (var cluster = IncusCluster.start(ALONE)) {
             var backups = new BackupFixture(cluster, home);
             backups.client("storage create cow btrfs size=2GiB --target m1");
             backups.client("storage create cow btrfs");
             var db = pausesGiveOneMoment(backups, "cow");
 
-            assertThat(methods(backups.complete()))
+            assertThat(methods(backups.complete("--consistency=snapshot")))
                     .containsExactly(Method.SEPARATE, Method.SEPARATE);
 
             db.stopWriting();
@@ -96,10 +100,7 @@ class BackupConsistencyIT {
                     "config device add db own disk pool=cow source=own path=/own dependent=true");
             var dependent =
                     backups.complete(
-                            "--consistency=pause",
-                            "--before=echo then >/own/file",
-                            "--after=echo later >/own/file",
-                            "db");
+                            "--before=echo then >/own/file", "--after=echo later >/own/file", "db");
             backups.client("delete --force db");
             backups.client("import " + dependent.file(dependent.items().getFirst()).name());
             assertThat(db.start().exec("cat", "/own/file").strip()).isEqualTo("then");
@@ -135,13 +136,17 @@ class BackupConsistencyIT {
     }
 
     private static DataWorkload pausesGiveOneMoment(BackupFixture backups, String pool) {
-        var db = DataWorkload.of(backups.cluster(), "db").create(pool).startWriting();
+        var db =
+                DataWorkload.of(backups.cluster(), "db")
+                        .create(pool)
+                        .withJournalOnVolume()
+                        .startWriting();
         var tree = db.tree();
-        assertThat(backups.run("--consistency=pause", "--dry-run").out())
-                .contains("Will be paused: default/db.", "at most 120 s");
+        assertThat(backups.run("--dry-run").out())
+                .contains("Will be paused: default/db.", " 120 s");
         var pauses = new ArrayList<Long>();
         for (int round = 0; round < ROUNDS; round++) {
-            var backup = backups.complete("--consistency=pause");
+            var backup = backups.complete();
 
             db.awaitWrite();
             assertThat(methods(backup)).containsExactly(Method.PAUSED, Method.PAUSED);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.internal.backup.location.BackupStores;
 import dev.pileus.model.internal.backup.restic.ResticStore;
+import dev.pileus.model.internal.backup.store.CaptureFault;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.ResticRepository;
@@ -87,6 +88,13 @@ record BackupFixture(RealCluster cluster, Path home, String store) {
         assertThat(verify(latest()).status()).isEqualTo(1);
         assertThat(verify(latest()).out()).contains("All files match", "is incomplete");
         return omissions(latest());
+    }
+
+    /// Requires that a run has stored all archives in an incomplete backup, and returns their
+    /// faults.
+    List<CaptureFault> torn(InProcessCommand.Result result) {
+        assertThat(incomplete(result)).isEmpty();
+        return latest().items().stream().flatMap(item -> item.capture().fault().stream()).toList();
     }
 
     void assertWhole(StoredBackup backup) {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.model.internal.backup.store.Capture;
+import dev.pileus.model.internal.backup.store.CaptureFault;
+import dev.pileus.model.internal.backup.store.CaptureFault.Cause;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.IncusCluster;
@@ -122,7 +124,7 @@ class BackupRetryIT {
         startHeldAt("export");
         backups.client("start web");
 
-        assertThat(finish().status()).isZero();
+        assertThat(backups.torn(finish())).containsExactly(CaptureFault.of(Cause.STARTED));
         assertThat(backups.latest().items().getFirst().capture().method())
                 .isEqualTo(Capture.Method.RUNNING);
     }
@@ -145,14 +147,86 @@ class BackupRetryIT {
 
         assertThat(backups.incomplete(result)).containsExactly("failed default/default/data@m1");
         assertThat(result.out())
-                .contains("Will be paused: default/web", "longer than the 1 s allowed");
+                .contains("Will be paused: default/web", "longer than the pause allowed");
         assertThat(snapshots).isBlank();
+    }
+
+    @Test
+    void theDefaultReadsTheLiveFilesAfterItsPauseHasRunOut() throws Exception {
+        backups.client("config set web user.pileus.backup.max-pause=1");
+        backups.client("start web");
+        start("snapshot");
+        await().atMost(TIMEOUT).until(() -> isHeld() || Objects.requireNonNull(run).isDone());
+        await().atMost(TIMEOUT)
+                .until(() -> backups.client("query /1.0/instances/web").contains("\"Running\""));
+
+        var result = finish();
+
+        assertThat(backups.torn(result)).containsExactly(CaptureFault.of(Cause.TIMED_OUT));
+        assertThat(result.out()).contains("Raise user.pileus.backup.max-pause");
+        assertThat(entries()).contains("backup/container/rootfs/usr/sbin");
+        assertThat(backups.client("snapshot list web -f csv")).isBlank();
+    }
+
+    @Test
+    void theDefaultBeginsNoPauseThatCannotEndInTime() throws Exception {
+        backups.client("config set web user.pileus.backup.max-pause=2");
+        backups.client("start web");
+        var root = cluster.member("m1").stateDir().resolve("containers/web/rootfs");
+        Command.of("fallocate", "-l", "210MB", root.resolve("large").toString()).output();
+        Files.writeString(tools.resolve("snapshot"), "");
+
+        var result = backups.run();
+
+        assertThat(backups.torn(result)).containsExactly(new CaptureFault(Cause.TOO_LARGE, 4, ""));
+        assertThat(result.out()).contains("A pause would take about 4 s");
+        assertThat(tools.resolve("snapshot")).as("no snapshot has begun").exists();
+        assertThat(entries()).contains("rootfs/large");
+    }
+
+    @Test
+    void noSnapshotIsBegunThatWouldFillItsPool() throws Exception {
+        var disk = Files.createDirectory(cluster.root().resolve("small")).toString();
+        Command.of("mount", "-t", "tmpfs", "-o", "size=16M", "tmpfs", disk).output();
+        backups.client("storage create small dir --target m1 source=" + disk);
+        backups.client("storage create small dir");
+        try {
+            backups.client("storage volume create small data");
+            backups.client("storage volume attach small data web data /data");
+            backups.client("start web");
+            Command.of("fallocate", "-l", "10M", disk + "/custom/default_data/large").output();
+
+            var result = backups.run();
+
+            assertThat(backups.torn(result))
+                    .hasSize(2)
+                    .containsOnly(new CaptureFault(Cause.POOL_FULL, 10 << 20, "small@m1"));
+            assertThat(result.out())
+                    .contains("need about 10 MiB, and would fill the pool small@m1");
+            assertThat(backups.incomplete(backups.run("--consistency=pause")))
+                    .containsExactly("failed default/web", "failed default/small/data@m1");
+        } finally {
+            backups.client("storage volume detach small data web");
+            backups.client("storage volume delete small data");
+            backups.client("storage delete small");
+            Command.of("umount", "--lazy", disk).output();
+        }
+    }
+
+    @Test
+    void aFailedBeforeCommandRunsOnceAndLeavesNoArchive() {
+        backups.client("start web");
+
+        var result = backups.run("--before=echo ran >>/count; false");
+
+        assertThat(backups.incomplete(result)).containsExactly("failed default/web");
+        assertThat(backups.client("exec web -- cat /count").strip()).isEqualTo("ran");
     }
 
     @Test
     void anotherRunNeitherStoresNorDeletesATemporarySnapshot() throws Exception {
         backups.client("start web");
-        startHeldAt("export", "--consistency=pause");
+        startHeldAt("export");
 
         var other = backups.into(home.resolve("other")).complete();
         assertThat(entries(Path.of(other.file(other.items().getFirst()).name())))

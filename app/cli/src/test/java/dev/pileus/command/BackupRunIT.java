@@ -156,7 +156,7 @@ config device add db data disk pool=default source=data path=/data --project sho
                 .lines()
                 .forEach(backups::client);
 
-        assertThat(backups.run("--dry-run").out()).contains("shop/db", "will not be stopped");
+        assertThat(backups.run("--dry-run").out()).contains("Will be paused", "shop/db");
         assertThat(backups.run("wbe").err()).contains("custom volume was found for: wbe");
         assertThat(backups.run("--project=sohp").status()).isEqualTo(4);
         assertThat(backups.folder()).doesNotExist();

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Opens the backups and the schedules of releases, without a cluster.
 class ReleasedBackupTest {
@@ -98,7 +99,14 @@ class ReleasedBackupTest {
         var now = released.journal();
         assertThat(now.withArrayProperty("runs").remove(0).path("result").asString())
                 .isEqualTo("FAILED");
+        // The release stored its default mode, which gives way to the present one.
+        for (var setup : then.findParents("consistency")) {
+            if (setup.at("/consistency/mode").asString().equals("snapshot")) {
+                ((ObjectNode) setup).remove("consistency");
+            }
+        }
         assertKept("journal", then.without("version"), now);
+        assertThat(now.toString()).doesNotContain("\"snapshot\"");
     }
 
     /// Only the release's `access.json` names the password file.

@@ -20,9 +20,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/// Measures how long `pileus backup run --consistency pause` freezes a container that writes to its
-/// root and to a volume, beside the stock commands, which take both snapshots at once. The server's
-/// own events time both.
+/// Measures how long `pileus backup run` freezes a container that writes to its root and to a
+/// volume, beside the stock commands, which take both snapshots at once. The server's own events
+/// time both.
 record PauseTimes(Results results, int rounds, PrintWriter out) {
     static final String OURS = "Pileus";
     static final String STOCK = "stock commands";
@@ -80,11 +80,7 @@ record PauseTimes(Results results, int rounds, PrintWriter out) {
         var home = cluster.root().resolve("console");
         Command.of("mkdir", home.toString()).output();
         BackupTimes.backUp(
-                home,
-                "unix:" + cluster.socket("m1"),
-                "--consistency=pause",
-                "--max-pause=600",
-                "--compression=none");
+                home, "unix:" + cluster.socket("m1"), "--max-pause=600", "--compression=none");
         Command.of("rm", "-r", home.toString()).output();
     }
 

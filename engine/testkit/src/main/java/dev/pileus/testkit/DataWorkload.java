@@ -151,6 +151,13 @@ public record DataWorkload(RealCluster cluster, String project, String name) {
         return this;
     }
 
+    /// Puts the database's journal on the volume, until the container restarts. The writer must not
+    /// be running.
+    public DataWorkload withJournalOnVolume() {
+        exec(PROGRAM, "split");
+        return this;
+    }
+
     /// Starts the writer unless it runs, and waits for a round. A restart of the container ends it.
     public DataWorkload startWriting() {
         exec(PROGRAM, "start");

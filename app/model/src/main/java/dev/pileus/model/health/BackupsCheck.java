@@ -83,7 +83,7 @@ final class BackupsCheck implements HealthCheck {
                     "running",
                     Phrase.of("backupjob.health.running", DataIdentity.names(live)),
                     Phrase.of("backupjob.health.running.evidence"),
-                    "backup.capture.remedy");
+                    "backupjob.health.running.advice");
         }
     }
 

@@ -25,6 +25,7 @@ import dev.pileus.model.internal.backup.retention.Retention;
 import dev.pileus.model.internal.backup.retention.RetentionDecision;
 import dev.pileus.model.internal.backup.retention.RetentionPolicy;
 import dev.pileus.model.internal.backup.run.BackupSettings;
+import dev.pileus.model.internal.backup.run.Consistency;
 import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.internal.planning.PlanFacts;
@@ -141,7 +142,11 @@ final class DataSamples {
         var policy = new RetentionPolicy(1, 0, 0, 0);
         var backup =
                 new BackupRequest(
-                        new BackupSettings(folder.resolve("new"), BackupScope.EVERYTHING, ""),
+                        new BackupSettings(
+                                folder.resolve("new"),
+                                BackupScope.EVERYTHING,
+                                "",
+                                new Consistency(Consistency.Mode.SNAPSHOT, 120, "", "")),
                         policy);
         try (var lxd = new LxdStandIn(LxdStandIn.Release.LXD_6_9)) {
             lxd.answer("/1.0/instances", List.of());

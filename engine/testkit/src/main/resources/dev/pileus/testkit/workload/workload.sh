@@ -5,6 +5,17 @@
 set -eu
 data=/srv/data
 
+journal=/mnt/volume/journal
+
+# After `split`, the database's journal is a file of the volume, mounted beside the database. SQLite must not delete it.
+# A copy or a restart lacks the mount, and gets the journal moved there.
+mode=
+if [ $journal -ef $data/app.db-journal ]; then
+    mode='PRAGMA journal_mode=TRUNCATE;'
+elif [ -e $journal ]; then
+    mv $journal $data/app.db-journal
+fi
+
 sql() { sqlite3 -bail -cmd '.timeout 60000' -cmd 'PRAGMA synchronous=OFF' $data/app.db "$1"; }
 
 # Brings the counters and the file's name to round $1. A counter changes in a single write.
@@ -30,7 +41,7 @@ write() {
     publish "$round" # a shutdown may have ended the last round early
     while [ -e /dev/workload.wanted ]; do
         round=$((round + 1))
-        sql "BEGIN; UPDATE progress SET round = $round;
+        sql "$mode BEGIN; UPDATE progress SET round = $round;
              UPDATE items SET body = randomblob(60) WHERE id IN
                  (SELECT 1 + abs(random() % 10000) FROM generate_series(1, 20)); COMMIT"
         publish $round
@@ -49,6 +60,11 @@ advance() {
 
 case $1 in
 create) create ;;
+split)
+    : >$journal
+    : >$data/app.db-journal
+    mount --bind $journal $data/app.db-journal
+    ;;
 write) write ;;
 advance) advance ;;
 start)

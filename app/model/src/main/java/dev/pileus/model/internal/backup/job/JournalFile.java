@@ -6,6 +6,7 @@ import dev.pileus.base.internal.Retry;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.internal.backup.run.Consistency;
+import dev.pileus.model.internal.backup.run.Consistency.Mode;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.internal.files.WriterLock;
 import dev.pileus.model.text.Phrase;
@@ -20,6 +21,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,7 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// The files of one cluster's [BackupJournal]: `journal.json`, and for run N the list of its
 /// archives in `N.json` and, while it runs, the lock `N.lock`.
 record JournalFile(Path directory) {
-    private static final int VERSION = 4;
+    private static final int VERSION = 5;
     private static final Retry WHILE_LOCKED =
             Retry.every(Duration.ofMillis(20)).within(Duration.ofSeconds(10)).uninterruptibly();
 
@@ -92,6 +95,15 @@ record JournalFile(Path directory) {
                 fields.putArray("schedules")
                         .addAll(only.hasNonNull("setup") ? List.of(only) : List.of());
             }
+            if (version < 5) {
+                // These versions stored `snapshot` also if the user had chosen no mode.
+                for (var saved : tree.path("schedules")) {
+                    if (saved.at("/setup/consistency") instanceof ObjectNode consistency
+                            && consistency.path("mode").asString("").equals(Mode.SNAPSHOT.id())) {
+                        consistency.put("mode", Mode.AUTO.id());
+                    }
+                }
+            }
             return Optional.of(Json.mapper().treeToValue(tree, Content.class));
         } catch (NoSuchFileException none) {
             return Optional.empty();
@@ -127,7 +139,8 @@ record JournalFile(Path directory) {
     /// Uses version 1, with its one schedule at the top level, where that loses nothing: a timer
     /// may still start an earlier release. That would take the repository of a schedule for a
     /// folder, so such a schedule needs version 3. The runs into one merely do not count there.
-    /// Tags need version 4, also those of a run, which would count as a backup of everything.
+    /// Tags need version 4, also those of a run, which would count as a backup of everything. The
+    /// default consistency is left out. Otherwise `auto` and `snapshot` need version 5.
     private static ObjectNode tree(Content content) {
         boolean plain =
                 content.schedules().stream()
@@ -142,9 +155,21 @@ record JournalFile(Path directory) {
                                 content.schedules().stream().map(one -> one.setup().scope()),
                                 content.runs().stream().map(RecordedRun::scope))
                         .anyMatch(scope -> !scope.tags().isEmpty());
-        int version = tagged ? VERSION : restic ? 3 : plain ? 1 : 2;
+        boolean chosen =
+                content.schedules().stream()
+                        .map(saved -> saved.setup().consistency())
+                        .filter(Predicate.not(Consistency.DEFAULT::equals))
+                        .map(Consistency::mode)
+                        .anyMatch(Set.of(Mode.AUTO, Mode.SNAPSHOT)::contains);
+        int version = chosen ? VERSION : tagged ? 4 : restic ? 3 : plain ? 1 : 2;
         var tree = Json.mapper().createObjectNode().put("version", version);
         tree.setAll(Json.mapper().<ObjectNode>valueToTree(content));
+        var standard = Json.mapper().valueToTree(Consistency.DEFAULT);
+        for (var saved : tree.path("schedules")) {
+            if (saved.at("/setup/consistency").equals(standard)) {
+                ((ObjectNode) saved.path("setup")).remove("consistency");
+            }
+        }
         if (version == 1) {
             tree.putNull("setup").putNull("access").put("set_up_at", Instant.EPOCH.toString());
             tree.remove("schedules").forEach(only -> tree.setAll((ObjectNode) only));

@@ -6,8 +6,10 @@ import dev.pileus.model.internal.backup.job.JournalFile.Holding;
 import dev.pileus.model.internal.backup.job.RecordedRun.Result;
 import dev.pileus.model.internal.backup.restic.ResticStore;
 import dev.pileus.model.internal.backup.store.BackupDefinitions;
+import dev.pileus.model.internal.backup.store.BackupOmission;
 import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.internal.backup.store.BackupStore;
+import dev.pileus.model.internal.backup.store.Capture;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.files.WriterLock;
 import dev.pileus.model.text.Phrase;
@@ -100,8 +102,10 @@ public final class RunRecorder implements AutoCloseable {
                 backup.manifest().stream()
                         .flatMap(manifest -> manifest.omissions().stream())
                         .filter(one -> one.reason().isFault())
-                        .map(one -> one.remark().sentences())
-                        .findFirst();
+                        .map(BackupOmission::remark)
+                        .findFirst()
+                        .or(() -> Capture.faults(backup.items()).stream().findFirst())
+                        .map(Remark::sentences);
         end(
                 run.ended(
                                 backup.isComplete() ? Result.COMPLETE : Result.INCOMPLETE,

@@ -93,8 +93,7 @@ final class HeldInstance {
             var before = new InstanceCommand(target.before(), target.commandLimit());
             var failure = before.run(api, key, stopped).failure();
             if (failure.isPresent()) {
-                throw new FailedException(
-                        Phrase.of("pause.before.failed", key.title(), failure.get()));
+                throw new BeforeCommandException(key, failure.get());
             }
         }
     }

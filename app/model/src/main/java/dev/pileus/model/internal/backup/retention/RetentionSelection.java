@@ -3,6 +3,7 @@ package dev.pileus.model.internal.backup.retention;
 import dev.pileus.model.internal.backup.retention.Survivors.Copy;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupManifest;
+import dev.pileus.model.internal.backup.store.CaptureFault;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.backup.worth.BackupWorth;
 import dev.pileus.model.text.Phrase;
@@ -113,17 +114,28 @@ final class RetentionSelection {
         return Optional.of(policy.words()).filter(_ -> policy.keepsAll());
     }
 
-    /// Counts complete backups among themselves, and incomplete ones among all, so that only
-    /// complete ones displace others of both kinds.
+    /// Lets a backup be displaced only by those that are as good. One that lacks nothing but has a
+    /// [CaptureFault] thus displaces all but the complete ones of one moment, so that an instance
+    /// that is too large to pause does not keep a second series for ever.
     private void applyPolicy(List<StoredBackup> series) {
         var amongComplete = select(series.stream().filter(StoredBackup::isComplete));
+        var amongWhole = select(series.stream().filter(RetentionSelection::lacksNothing));
         var amongAll = select(series.stream());
         for (var backup : series) {
-            var why = (backup.isComplete() ? amongComplete : amongAll).get(backup.startedAt());
+            var among = lacksNothing(backup) ? amongWhole : amongAll;
+            if (backup.isComplete()
+                    && backup.items().stream().allMatch(item -> item.capture().isOneMoment())) {
+                among = amongComplete;
+            }
+            var why = among.get(backup.startedAt());
             if (why != null) {
                 reasons.put(backup.name(), why);
             }
         }
+    }
+
+    private static boolean lacksNothing(StoredBackup backup) {
+        return backup.requireManifest().lacksNothing();
     }
 
     private Map<Instant, List<Phrase>> select(Stream<StoredBackup> series) {
@@ -166,13 +178,14 @@ final class RetentionSelection {
         return true;
     }
 
-    /// Returns the archives of the newest complete backup of the same series, which must be whole
-    /// before an older one goes.
+    /// Returns the archives of the newest backup of the same series that lacks nothing, which must
+    /// be whole before an older one goes.
     private static Stream<Copy> successor(StoredBackup backup, List<StoredBackup> counted) {
         var scope = backup.manifest().map(BackupManifest::scope);
         return counted.stream()
                 .filter(one ->
-                        one.isComplete() && one.manifest().map(BackupManifest::scope).equals(scope))
+                        lacksNothing(one)
+                                && one.manifest().map(BackupManifest::scope).equals(scope))
                 .limit(1)
                 .flatMap(one -> one.items().stream().map(item -> new Copy(one, item)));
     }

@@ -36,12 +36,12 @@ final class Survivors {
         }
     }
 
-    /// Returns the newest copy that has all merits of an archive. Prefers complete backups, so that
-    /// a damaged one is found before it displaces a good one.
+    /// Returns the newest copy that has all merits of an archive. Prefers backups that lack
+    /// nothing, so that a damaged one is found before it displaces a good one.
     Optional<Copy> replacement(StoredBackup backup, BackupItem item) {
         var able = having(worth.merits(backup, item), item);
         return able.stream()
-                .filter(copy -> copy.backup().isComplete())
+                .filter(copy -> copy.backup().requireManifest().lacksNothing())
                 .findFirst()
                 .or(() -> able.stream().findFirst());
     }

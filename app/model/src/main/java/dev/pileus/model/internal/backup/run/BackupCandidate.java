@@ -82,6 +82,13 @@ record BackupCandidate(
         return volume != null && volume.contentType().equals(StorageVolume.ISO);
     }
 
+    /// Returns whether it is the disk of a virtual machine, or a block volume.
+    boolean isBlock() {
+        return volume == null
+                ? Objects.requireNonNull(instance).isVirtualMachine()
+                : volume.contentType().equals(StorageVolume.BLOCK);
+    }
+
     ArchiveFormat format(BackupSettings settings) {
         return isIso() ? ArchiveFormat.ISO : settings.format();
     }

@@ -130,7 +130,8 @@ public final class BackupPlan {
                             survey.candidates(),
                             settings.consistency(),
                             cramped,
-                            survey.obscured());
+                            survey.obscured(),
+                            OwnHost.read());
             return new Layout(capture, BackupRoom.read(api, survey, capture, settings, stored));
         }
     }
@@ -148,7 +149,7 @@ public final class BackupPlan {
         var id = BackupNames.ID.format(preparedAt);
         var manifest =
                 new BackupManifest(
-                        BackupManifest.versionFor(settings().scope()),
+                        BackupManifest.versionFor(settings().scope(), preview.capture().expected()),
                         preparedAt,
                         preparedAt,
                         preview.survey().source(connection.connection().name()),
@@ -230,7 +231,7 @@ public final class BackupPlan {
             int leftovers = staged.clearAll();
             var manifest =
                     new BackupManifest(
-                            BackupManifest.versionFor(settings().scope()),
+                            BackupManifest.versionFor(settings().scope(), items),
                             started,
                             time.instant(),
                             source,

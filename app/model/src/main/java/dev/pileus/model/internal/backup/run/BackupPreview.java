@@ -27,6 +27,7 @@ public record BackupPreview(
     public boolean isIncomplete() {
         return !room.refused().isEmpty()
                 || !capture.refused().isEmpty()
+                || !Capture.faults(capture.expected()).isEmpty()
                 || !survey.blockingProjects().isEmpty()
                 || survey.omissions().stream().anyMatch(one -> one.reason().isFault());
     }

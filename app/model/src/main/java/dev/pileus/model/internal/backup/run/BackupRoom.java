@@ -22,7 +22,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 
 /// The expected sizes of a backup's archives, and the free space for them in the folder and on the
 /// members. What cannot be found out is absent, and is reported as unknown.
@@ -68,7 +67,7 @@ record BackupRoom(
                 survey.candidates().stream()
                         .filter(one -> !sizes.containsKey(one.label()))
                         .toList();
-        Reads.byKey(others, one -> usage(api, one))
+        Reads.byKey(others, one -> DiskSizes.reported(api, one))
                 .forEach((one, size) -> sizes.put(one.label(), size));
         var staged =
                 survey.candidates().stream()
@@ -129,19 +128,6 @@ record BackupRoom(
                     }
                 });
         return items;
-    }
-
-    private static Optional<Long> usage(ServerApi api, BackupCandidate one) {
-        var source = one.source();
-        return Reads.attempt(() ->
-                        api.collections()
-                                .at(source.member())
-                                .get(source.path("state"), one.project(), JsonNode.class)
-                                .value())
-                .map(state ->
-                        state.at(one.volume() == null ? "/disk/root/usage" : "/usage/used")
-                                .asLong(0))
-                .filter(bytes -> bytes > 0);
     }
 
     /// Refuses a folder that cannot even hold the archives whose size is known from earlier
@@ -213,20 +199,36 @@ record BackupRoom(
         return Math.max(sizes.getOrDefault(label, 0L), last == null ? 0 : last.unpackedBytes());
     }
 
+    /// Returns the bytes that an export with its snapshot stores on the disk of a `dir` pool.
+    ///
+    /// @param files their size, which stands in for that of an archive that is not known
+    long stagedBesidePool(String label, long files) {
+        boolean beside =
+                memberFree.entrySet().stream()
+                        .filter(member -> member.getValue().inferred())
+                        .anyMatch(member ->
+                                staged.getOrDefault(member.getKey(), List.of()).contains(label));
+        return beside ? 2 * sizes.getOrDefault(label, files) : 0;
+    }
+
     /// Warns if the snapshots in a member's `dir` pool, which are copies, would fill it. Counts the
-    /// largest groups that can be exported at once, as each deletes its snapshots; blocks.
+    /// largest group, as each deletes its snapshots before the next takes any; blocks.
     Optional<Remark> inPool(ServerApi api, String member, String pool, List<CaptureGroup> groups) {
-        long need =
-                groups.stream()
-                        .map(one ->
-                                one.snapshotsIn(member, pool).mapToLong(this::unpackedSize).sum())
-                        .sorted(Comparator.reverseOrder())
-                        .limit(ExportQueue.PER_MEMBER)
-                        .reduce(0L, Long::sum);
+        long need = 0;
+        for (var group : groups) {
+            long copies =
+                    group.copied().stream()
+                            .filter(disk ->
+                                    disk.pool().equals(pool) && disk.member().equals(member))
+                            .mapToLong(disk -> unpackedSize(disk.label()))
+                            .sum();
+            need = Math.max(need, copies);
+        }
+        long largest = need;
         var name = member.isEmpty() ? pool : pool + "@" + member;
         var needed = new Phrase.Bytes(need);
         return (need > 0 ? StagingSpace.poolFree(api, member, pool) : Optional.<Long>empty())
-                .filter(free -> need > free)
+                .filter(free -> largest > free)
                 .map(Phrase.Bytes::new)
                 .map(free -> Remark.caution("backup.room.pool.short", name, needed, free));
     }

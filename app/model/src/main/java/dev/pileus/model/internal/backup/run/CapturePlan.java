@@ -10,18 +10,20 @@ import dev.pileus.model.internal.backup.pause.InterruptionTarget;
 import dev.pileus.model.internal.backup.pause.InterruptionTarget.Action;
 import dev.pileus.model.internal.backup.run.CaptureGroup.Disk;
 import dev.pileus.model.internal.backup.run.Consistency.Mode;
-import dev.pileus.model.internal.backup.run.ScopeContents.Attachment;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.Capture;
 import dev.pileus.model.internal.backup.store.Capture.Method;
+import dev.pileus.model.internal.backup.store.CaptureFault;
+import dev.pileus.model.internal.backup.store.CaptureFault.Cause;
 import dev.pileus.model.internal.backup.store.ItemTitles;
+import dev.pileus.model.internal.state.ApartRules;
+import dev.pileus.model.internal.state.PlacementGroups;
 import dev.pileus.model.internal.state.ShutdownLimit;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,15 +43,15 @@ final class CapturePlan {
 
     private final ScopeContents inventory;
     private final Consistency options;
-    private final Map<String, List<Attachment>> attachments;
-    private final Set<String> atomicPools;
+    private final DiskWriters writers;
+    private final Map<String, String> drivers;
     private final Set<String> cramped;
     private final Set<String> obscured;
+    private final OwnHost host;
     private final List<CaptureGroup> groups = new ArrayList<>();
     private final Map<String, Disk> disks = new HashMap<>();
     private final Map<String, Phrase> refused = new HashMap<>();
     private final List<Remark> remarks = new ArrayList<>();
-    private final List<ShutdownLimit> shutdowns = new ArrayList<>();
 
     /// Plans all candidates.
     ///
@@ -60,18 +62,18 @@ final class CapturePlan {
             List<BackupCandidate> candidates,
             Consistency options,
             Set<String> cramped,
-            Set<String> obscured) {
+            Set<String> obscured,
+            OwnHost host) {
+        this.host = host;
         this.obscured = obscured;
         this.cramped = cramped;
         this.inventory = inventory;
         this.options = options;
-        this.attachments = inventory.attachments();
-        this.atomicPools =
+        this.writers = new DiskWriters(inventory);
+        this.drivers =
                 inventory.pools().stream()
-                        .filter(pool -> ATOMIC_DRIVERS.contains(pool.driver()))
-                        .map(StoragePool::name)
-                        .collect(Collectors.toSet());
-        connected(candidates).forEach(this::plan);
+                        .collect(Collectors.toMap(StoragePool::name, StoragePool::driver));
+        writers.connected(candidates).forEach(this::plan);
         groups.forEach(group -> group.disks().forEach(disk -> disks.put(disk.label(), disk)));
         inventory.selectedInstances().stream()
                 .filter(one -> !one.isUp())
@@ -92,13 +94,22 @@ final class CapturePlan {
         return groups;
     }
 
-    /// Returns, by label, why a candidate is not exported: a bad key, or a pause without snapshots.
+    /// Returns, by label, why a candidate is not exported: a bad key, or an impossible pause.
     Map<String, Phrase> refused() {
         return refused;
     }
 
     List<ShutdownLimit> shutdowns() {
-        return List.copyOf(shutdowns);
+        var stopped =
+                groups.stream()
+                        .flatMap(group -> group.targets().stream())
+                        .filter(target -> target.action() == Action.STOP)
+                        .map(InterruptionTarget::key)
+                        .collect(Collectors.toSet());
+        return inventory.instances().stream()
+                .filter(instance -> stopped.contains(InstanceKey.of(instance)))
+                .map(ShutdownLimit::forDiskWork)
+                .toList();
     }
 
     /// Returns what keeps an option from taking effect.
@@ -110,8 +121,7 @@ final class CapturePlan {
     List<BackupItem> expected() {
         return groups.stream()
                 .flatMap(group -> group.disks().stream())
-                .map(one ->
-                        one.candidate().stored("archive", 0, "").read(Capture.of(one.method()), 0))
+                .map(disk -> disk.candidate().stored("archive", 0, "").read(disk.capture(), 0))
                 .toList();
     }
 
@@ -125,66 +135,47 @@ final class CapturePlan {
         return disk != null && disk.snapshot();
     }
 
-    /// Partitions the candidates by the running instances that write to them.
-    private List<List<BackupCandidate>> connected(List<BackupCandidate> candidates) {
-        var written = new HashMap<InstanceKey, List<BackupCandidate>>();
-        for (var one : candidates) {
-            running(one)
-                    .forEach(user ->
-                            written.computeIfAbsent(InstanceKey.of(user), _ -> new ArrayList<>())
-                                    .add(one));
-        }
-        var seen = new HashSet<String>();
-        var parts = new ArrayList<List<BackupCandidate>>();
-        for (var start : candidates) {
-            var part = new ArrayList<BackupCandidate>();
-            var open = new ArrayDeque<>(List.of(start));
-            for (var one = open.poll(); one != null; one = open.poll()) {
-                if (seen.add(one.label())) {
-                    part.add(one);
-                    running(one)
-                            .forEach(user ->
-                                    open.addAll(
-                                            written.getOrDefault(InstanceKey.of(user), List.of())));
-                }
-            }
-            if (!part.isEmpty()) {
-                parts.add(part);
-            }
-        }
-        return parts;
-    }
-
-    private Stream<Instance> writers(BackupCandidate one) {
-        return Stream.concat(
-                Stream.ofNullable(one.instance()),
-                attachments.getOrDefault(one.label(), List.of()).stream()
-                        .filter(use -> one.volume() != null && !one.isIso() && !use.readOnly())
-                        .map(Attachment::user));
-    }
-
-    private Stream<Instance> running(BackupCandidate one) {
-        return writers(one).filter(Instance::isUp);
-    }
-
     private void plan(List<BackupCandidate> part) {
         var wishes = new LinkedHashMap<Instance, Consistency>();
         part.stream()
-                .flatMap(this::running)
+                .flatMap(writers::running)
                 .distinct()
                 .forEach(user -> optionsOf(user, part).ifPresent(own -> wishes.put(user, own)));
         if (refused.containsKey(part.getFirst().label())) {
             return;
         }
-        boolean interrupts = interrupts(wishes);
-        var blocked = part.stream().filter(this::isBlocked).findFirst();
-        if (interrupts && blocked.isPresent()) {
-            var remark = blockedRemark(Tone.DANGER, blocked.get());
+        var group = group(part, wishes);
+        var obstacle =
+                group.interrupts()
+                        ? obstacle(group, wishes.keySet())
+                        : Optional.<CaptureFault>empty();
+        if (obstacle.isPresent() && group.insists() && obstacle.get().cause() != Cause.EXEMPT) {
+            var remark = refusal(part, obstacle.get());
             remarks.add(remark);
-            part.forEach(one -> refused.put(one.label(), remark.sentences()));
+            part.forEach(disk -> refused.put(disk.label(), remark.sentences()));
             return;
         }
+        group = obstacle.map(group::unpaused).orElse(group);
+        if (!group.interrupts()) {
+            group = group.with(group.disks().stream().map(this::ifSnapshotIsPossible).toList());
+        }
+        if (group.targets().isEmpty()) {
+            // Nothing ties them together, so that they can be exported side by side.
+            for (var disk : group.disks()) {
+                groups.add(group.with(List.of(disk)));
+            }
+        } else {
+            groups.add(group);
+        }
+    }
+
+    /// Returns the group as it would be captured if nothing were in the way.
+    private CaptureGroup group(List<BackupCandidate> part, Map<Instance, Consistency> wishes) {
+        var modes = wishes.values().stream().map(Consistency::mode).collect(Collectors.toSet());
+        boolean insists = modes.contains(Mode.PAUSE) || modes.contains(Mode.STOP);
+        boolean interrupts = insists || (modes.contains(Mode.AUTO) && !isOneSnapshotEnough(part));
         var targets = new ArrayList<InterruptionTarget>();
+        var services = new HashSet<String>();
         wishes.forEach((user, own) -> {
             if (interrupts || !own.before().isEmpty() || !own.after().isEmpty()) {
                 var action = interrupts ? action(user, own) : Action.NONE;
@@ -196,19 +187,85 @@ final class CapturePlan {
                                 own.after(),
                                 COMMAND_LIMIT));
             }
+            for (var key : List.of(ApartRules.KEY, PlacementGroups.KEY)) {
+                if (interrupts && !user.setting(key).isEmpty()) {
+                    services.add(user.project() + "/" + user.setting(key));
+                }
+            }
         });
         var limit =
                 wishes.values().stream()
                         .map(Consistency::maxPause)
                         .min(Duration::compareTo)
                         .orElse(options.maxPause());
-        var planned = part.stream().map(one -> disk(one, part.size(), targets)).toList();
-        if (targets.isEmpty()) {
-            // Nothing ties them together, so that they can be exported side by side.
-            planned.forEach(one -> groups.add(new CaptureGroup(List.of(one), List.of(), limit)));
-        } else {
-            groups.add(new CaptureGroup(planned, targets, limit));
+        var planned = part.stream().map(disk -> disk(disk, part.size(), targets)).toList();
+        return new CaptureGroup(planned, targets, limit, insists, services);
+    }
+
+    /// The subvolumes that a nesting container creates on `btrfs` get their snapshots one by one.
+    private boolean isOneSnapshotEnough(List<BackupCandidate> part) {
+        var disk = part.getFirst();
+        boolean nested =
+                "btrfs".equals(drivers.get(disk.pool()))
+                        && writers.running(disk)
+                                .anyMatch(user -> Flags.isOn(user.setting("security.nesting")));
+        return part.size() == 1
+                && writers.withDependents(disk).size() == 1
+                && isAtomic(disk)
+                && !nested;
+    }
+
+    private boolean isAtomic(BackupCandidate disk) {
+        return writers.withDependents(disk).stream()
+                .allMatch(part -> ATOMIC_DRIVERS.contains(drivers.getOrDefault(part.pool(), "")));
+    }
+
+    /// Returns what prevents a group's interruption. An instance whose own key says `snapshot` is
+    /// never interrupted, and a pause of the others alone would not give one moment.
+    private Optional<CaptureFault> obstacle(CaptureGroup group, Set<Instance> users) {
+        var exempt =
+                users.stream()
+                        .filter(user -> user.expandedConfig().containsKey(Consistency.MODE_KEY))
+                        .filter(user -> options.chooses(Mode.SNAPSHOT, user))
+                        .map(user -> CaptureFault.of(Cause.EXEMPT, label(user)));
+        var forbidden =
+                group.disks().stream()
+                        .map(Disk::candidate)
+                        .filter(this::isBlocked)
+                        .map(disk -> CaptureFault.of(Cause.FORBIDDEN, disk.project()));
+        var own =
+                users.stream()
+                        .filter(host::isInside)
+                        .map(user -> CaptureFault.of(Cause.OWN_HOST, label(user)));
+        var full =
+                group.disks().stream()
+                        .filter(disk -> !group.insists() && cramped.contains(disk.label()))
+                        .map(_ -> CaptureFault.of(Cause.MEMBER_FULL));
+        return Stream.of(exempt, forbidden, own, full).flatMap(Function.identity()).findFirst();
+    }
+
+    private static Remark refusal(List<BackupCandidate> part, CaptureFault fault) {
+        var labels = part.stream().map(BackupCandidate::label).toList();
+        return new Remark(
+                Tone.DANGER,
+                Phrase.of("backup.consistency.refused", ItemTitles.of(labels, labels.size())),
+                fault.words());
+    }
+
+    /// Gives up the snapshot of a disk that is not paused, if it is forbidden or has no room.
+    private Disk ifSnapshotIsPossible(Disk disk) {
+        boolean blocked = isBlocked(disk.candidate());
+        if (!disk.snapshot() || !(blocked || cramped.contains(disk.label()))) {
+            return disk;
         }
+        var why =
+                blocked
+                        ? CaptureFault.of(Cause.FORBIDDEN, disk.candidate().project())
+                        : CaptureFault.of(Cause.MEMBER_FULL);
+        if (!disk.strict()) {
+            remarks.add(new Remark(Tone.CAUTION, why.words()));
+        }
+        return disk.live(why);
     }
 
     /// Returns whether a candidate's project forbids snapshots, even to an administrator.
@@ -219,13 +276,6 @@ final class CapturePlan {
                 .anyMatch(config ->
                         Flags.isOn(config.getOrDefault("restricted", ""))
                                 && !"allow".equals(config.get("restricted.snapshots")));
-    }
-
-    private static Remark blockedRemark(Tone tone, BackupCandidate one) {
-        return new Remark(
-                tone,
-                Phrase.of("backup.consistency.blocked", one.project()),
-                Phrase.of("backup.consistency.blocked.remedy"));
     }
 
     /// Reads the keys of an instance. A bad one is reported, and refuses the given candidates.
@@ -247,22 +297,6 @@ final class CapturePlan {
         }
     }
 
-    /// An instance whose own key says `snapshot` is never interrupted, and a pause of the others
-    /// alone would not give one moment.
-    private boolean interrupts(Map<Instance, Consistency> wishes) {
-        if (wishes.values().stream().allMatch(one -> one.mode() == Mode.SNAPSHOT)) {
-            return false;
-        }
-        var exempt =
-                wishes.entrySet().stream()
-                        .filter(one -> one.getValue().mode() == Mode.SNAPSHOT)
-                        .map(Map.Entry::getKey)
-                        .filter(one -> one.expandedConfig().containsKey(Consistency.MODE_KEY))
-                        .toList();
-        exempt.forEach(one -> remarks.add(Remark.caution("backup.consistency.exempt", label(one))));
-        return exempt.isEmpty();
-    }
-
     private Action action(Instance user, Consistency own) {
         if (own.mode() != Mode.STOP || user.statusCode() == StatusCode.FROZEN) {
             return Action.PAUSE;
@@ -275,58 +309,51 @@ final class CapturePlan {
             remarks.add(Remark.neutral("backup.consistency.protected", label(user)));
             return Action.PAUSE;
         }
-        shutdowns.add(ShutdownLimit.forDiskWork(user));
         return Action.STOP;
     }
 
-    private Disk disk(BackupCandidate one, int archives, List<InterruptionTarget> targets) {
-        var dependentPools =
-                Stream.ofNullable(one.instance())
-                        .flatMap(BackupCandidate::disks)
-                        .filter(disk -> Flags.isOn(disk.getOrDefault("dependent", "")))
-                        .map(disk -> disk.getOrDefault("pool", ""))
-                        .toList();
-        boolean atomic =
-                atomicPools.contains(one.pool()) && atomicPools.containsAll(dependentPools);
+    private Disk disk(BackupCandidate disk, int archives, List<InterruptionTarget> targets) {
+        var included = writers.withDependents(disk);
         var actions = targets.stream().map(InterruptionTarget::action).collect(Collectors.toSet());
-        boolean written = running(one).findAny().isPresent();
+        boolean written = writers.running(disk).findAny().isPresent();
         Method method;
-        if (hasUnlistedUser(one)) {
-            method = Method.RUNNING;
-        } else if (!written || actions.equals(Set.of(Action.STOP))) {
+        if (!written || actions.equals(Set.of(Action.STOP))) {
             method = Method.STOPPED;
         } else if (actions.contains(Action.PAUSE)) {
             method = Method.PAUSED;
-        } else if (isBlocked(one)) {
-            remarks.add(blockedRemark(Tone.CAUTION, one));
-            method = Method.RUNNING;
-        } else if (!atomic) {
-            method = Method.RUNNING;
-        } else if (cramped.contains(one.label())) {
-            remarks.add(Remark.caution("backup.consistency.cramped", ItemTitles.of(one.label())));
+        } else if (!isAtomic(disk)) {
             method = Method.RUNNING;
         } else {
-            method = archives + dependentPools.size() == 1 ? Method.SNAPSHOT : Method.SEPARATE;
+            method = archives == 1 && included.size() == 1 ? Method.SNAPSHOT : Method.SEPARATE;
         }
-        var idle = writers(one).filter(user -> !user.isUp()).toList();
-        boolean snapshot = written && method != Method.RUNNING;
-        if (obscured.contains(one.label())) {
-            // Keeps the snapshot, which is right if no hidden user exists, but promises nothing.
-            remarks.add(Remark.caution("backup.consistency.obscured"));
-            method = Method.RUNNING;
+        var planned =
+                new Disk(
+                        disk,
+                        Capture.of(method),
+                        written && method != Method.RUNNING,
+                        isAtomic(disk),
+                        included.stream()
+                                .filter(part -> "dir".equals(drivers.get(part.pool())))
+                                .toList(),
+                        writers.all(disk).filter(user -> !user.isUp()).toList(),
+                        isStrict(disk));
+        var hidden = CaptureFault.of(Cause.HIDDEN_WRITER);
+        if (writers.hasUnlistedUser(disk)) {
+            return planned.live(hidden);
         }
-        return new Disk(one, method, snapshot, atomic, idle);
+        // Keeps the snapshot, which is right if no hidden user exists, but promises nothing.
+        return obscured.contains(disk.label())
+                ? planned.degraded(Method.RUNNING, planned.snapshot(), hidden)
+                : planned;
     }
 
-    /// Returns whether an instance uses a volume although no list shows that, as one of an
-    /// unreachable member.
-    private boolean hasUnlistedUser(BackupCandidate one) {
-        return !one.isIso()
-                && Stream.ofNullable(one.volume())
-                                .flatMap(volume -> volume.usedBy().stream())
-                                .filter(url -> url.matches("/1\\.0/instances/[^/]+"))
-                                .count()
-                        > attachments.getOrDefault(one.label(), List.of()).size();
+    /// Only the choice of `snapshot` accepts an archive of several moments.
+    private boolean isStrict(BackupCandidate disk) {
+        var running = writers.running(disk).toList();
+        var users = running.isEmpty() ? writers.all(disk).toList() : running;
+        return users.isEmpty()
+                ? options.mode() != Mode.SNAPSHOT
+                : users.stream().noneMatch(user -> options.chooses(Mode.SNAPSHOT, user));
     }
 
     private static String label(Instance instance) {

@@ -15,8 +15,6 @@ import java.util.stream.Stream;
 
 /// What the plan of a backup says about pauses, commands and archives that are read while running.
 record CapturePreview(CapturePlan plan, BackupRoom room, BackupSettings settings) {
-    /// The assumed speed at which a pool without atomic snapshots copies files.
-    private static final long BYTES_PER_SECOND = 100_000_000;
 
     private static final int NAMED = 10;
 
@@ -27,7 +25,17 @@ record CapturePreview(CapturePlan plan, BackupRoom room, BackupSettings settings
     List<Remark> remarks() {
         var remarks = new ArrayList<>(plan.remarks());
         var interrupting = plan.groups().stream().filter(CaptureGroup::interrupts).toList();
-        interrupting.forEach(group -> remarks.add(pause(group)));
+        var usual = new ArrayList<CaptureGroup>();
+        for (var group : interrupting) {
+            if (group.insists() || isOver(group)) {
+                remarks.add(pause(group));
+            } else {
+                usual.add(group);
+            }
+        }
+        if (!usual.isEmpty()) {
+            remarks.add(pauses(usual));
+        }
         remarks.addAll(ShutdownLimit.remarks(plan.shutdowns()));
         if (interrupting.isEmpty() && disks().anyMatch(one -> one.candidate().running())) {
             remarks.add(Remark.neutral("backup.plan.running"));
@@ -48,6 +56,30 @@ record CapturePreview(CapturePlan plan, BackupRoom room, BackupSettings settings
         return remarks;
     }
 
+    /// Describes the default's pauses in one remark, since there may be hundreds.
+    private Remark pauses(List<CaptureGroup> groups) {
+        var targets = groups.stream().flatMap(group -> group.targets().stream()).toList();
+        long limit =
+                groups.stream().mapToLong(group -> group.maxPause().toSeconds()).max().orElse(0);
+        var seconds = groups.stream().map(this::estimate).toList();
+        return new Remark(
+                Tone.NEUTRAL,
+                Phrase.of("backup.plan.pause", names(targets)),
+                seconds.contains(OptionalLong.empty())
+                        ? Phrase.of("backup.plan.pause.measured", limit)
+                        : Phrase.of(
+                                "backup.plan.pause.about",
+                                limit,
+                                seconds.stream()
+                                        .mapToLong(OptionalLong::getAsLong)
+                                        .max()
+                                        .orElse(0)));
+    }
+
+    private boolean isOver(CaptureGroup group) {
+        return estimate(group).orElse(0) > group.maxPause().toSeconds();
+    }
+
     private Remark pause(CaptureGroup group) {
         var parts = new ArrayList<Phrase>();
         for (var action : List.of(Action.PAUSE, Action.STOP)) {
@@ -61,34 +93,27 @@ record CapturePreview(CapturePlan plan, BackupRoom room, BackupSettings settings
         }
         long limit = group.maxPause().toSeconds();
         var seconds = estimate(group);
-        boolean over = seconds.orElse(0) > limit;
+        boolean over = isOver(group);
+        var ifOver = group.insists() ? "backup.plan.pause.over" : "backup.plan.pause.skipped";
         return new Remark(
                 over ? Tone.CAUTION : Tone.NEUTRAL,
                 new Phrase.Joined(" ", parts),
                 seconds.isEmpty()
                         ? Phrase.of("backup.plan.pause.unknown", limit)
                         : Phrase.of(
-                                over ? "backup.plan.pause.over" : "backup.plan.pause.about",
+                                over ? ifOver : "backup.plan.pause.about",
                                 limit,
                                 seconds.getAsLong()));
     }
 
-    /// Returns the seconds of the last pause, or else those that the snapshots will take; empty if
-    /// a size is unknown.
+    /// Returns the seconds that the snapshots will take; empty if a size is unknown.
     private OptionalLong estimate(CaptureGroup group) {
-        var first = group.disks().getFirst();
-        var last = room.previous().get(first.label());
-        if (last != null
-                && last.capture().method() == Capture.Method.PAUSED
-                && first.method() == Capture.Method.PAUSED) {
-            return OptionalLong.of(Math.ceilDiv(last.capture().pauseMillis(), 1000));
-        }
-        var copied = group.disks().stream().filter(one -> !one.atomic()).map(Disk::label).toList();
+        var copied = group.copied().stream().map(BackupCandidate::label).toList();
         if (!room.sizes().keySet().containsAll(copied)) {
             return OptionalLong.empty();
         }
         long bytes = copied.stream().mapToLong(room::unpackedSize).sum();
-        return OptionalLong.of(1 + Math.ceilDiv(bytes, BYTES_PER_SECOND));
+        return OptionalLong.of(SnapshotCopies.seconds(group, bytes, room.previous()));
     }
 
     private static Phrase names(List<InterruptionTarget> targets) {

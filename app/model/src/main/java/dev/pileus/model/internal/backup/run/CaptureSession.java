@@ -4,19 +4,27 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSnapshot.NewSnapshot;
 import dev.pileus.api.VolumeSnapshot.NewVolumeSnapshot;
 import dev.pileus.client.ClientException;
+import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.internal.backup.pause.BeforeCommandException;
 import dev.pileus.model.internal.backup.pause.Interruption;
 import dev.pileus.model.internal.backup.pause.Interruptions;
 import dev.pileus.model.internal.backup.run.CaptureGroup.Disk;
 import dev.pileus.model.internal.backup.run.SnapshotRewrite.UnreadableIndex;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.Capture;
-import dev.pileus.model.internal.backup.store.Capture.Method;
+import dev.pileus.model.internal.backup.store.CaptureFault;
+import dev.pileus.model.internal.backup.store.CaptureFault.Cause;
+import dev.pileus.model.internal.backup.store.StoreException;
 import dev.pileus.model.internal.steps.StepContext;
+import dev.pileus.model.text.Language;
+import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
@@ -33,27 +41,92 @@ final class CaptureSession implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CaptureSession.class);
 
-    private final CaptureGroup group;
     private final ArchiveDownload download;
 
     /// The names of the temporary snapshots, by label.
     private final Map<String, String> snapshots = new HashMap<>();
 
-    /// Why a snapshot was not taken or is not used, by label.
+    /// Why a snapshot was not taken, by label.
     private final Map<String, RuntimeException> failures = new ConcurrentHashMap<>();
 
+    private CaptureGroup group;
     private @Nullable Interruption interruption;
+    private Turns.Turn copying = () -> {};
     private long pauseMillis;
+
+    /// What the sessions of one run have in common.
+    ///
+    /// @param members lets one group at a time keep copies on a member, so that its room is known
+    /// @param services keeps the replicas of a service from being paused at once
+    record Shared(
+            Interruptions interruptions, SnapshotCopies copies, Turns members, Turns services) {}
+
+    /// A pause has not begun, or has not given one moment.
+    private static final class PauseException extends FailedException {
+        private static final long serialVersionUID = 1L;
+
+        private final transient CaptureFault fault;
+
+        PauseException(CaptureFault fault) {
+            super(fault.words());
+            this.fault = fault;
+        }
+    }
 
     CaptureSession(CaptureGroup group, ArchiveDownload download) {
         this.group = group;
         this.download = download;
     }
 
-    /// Takes the snapshots, and has resumed the instances when it returns.
+    /// Takes the snapshots, and has resumed the instances when it returns. Does without a pause
+    /// that fails, unless the user has chosen it.
     ///
-    /// @throws FailedException if a command fails, or a pause does not give one moment
-    void begin(Interruptions interruptions, BooleanSupplier stopped) {
+    /// @return the disks as they are to be exported
+    /// @throws FailedException if a command fails, or a chosen pause does not give one moment
+    List<Disk> begin(Shared shared, BooleanSupplier stopped) {
+        try {
+            copying =
+                    shared.members.take(
+                            group.copied().stream().map(BackupCandidate::member).toList());
+            var obstacle = shared.copies.obstacle(group, stopped);
+            if (obstacle.isPresent()) {
+                throw new PauseException(obstacle.get());
+            }
+            try (var _ = shared.services.take(group.services())) {
+                takeSnapshots(shared.interruptions, stopped);
+            }
+        } catch (BeforeCommandException | StoreException failure) {
+            throw failure;
+        } catch (FailedException | ClientException failure) {
+            if (!group.interrupts() || group.insists() || stopped.getAsBoolean()) {
+                throw failure;
+            }
+            LOG.info("Reading {} without a pause", group.disks().getFirst().label(), failure);
+            close();
+            interruption = null;
+            snapshots.clear();
+            failures.clear();
+            group = group.unpaused(fault(failure));
+            takeSnapshots(shared.interruptions, stopped);
+        }
+        return group.disks().stream().map(this::asTaken).toList();
+    }
+
+    private Disk asTaken(Disk disk) {
+        var failure = failures.get(disk.label());
+        return failure == null ? disk : disk.live(fault(failure));
+    }
+
+    private static CaptureFault fault(RuntimeException failure) {
+        if (failure instanceof PauseException pause) {
+            return pause.fault;
+        }
+        var english = new Messages(Language.ENGLISH, Clock.systemUTC());
+        return CaptureFault.of(
+                Cause.FAILED, english.text(ErrorTexts.reason(ErrorTexts.of(failure))));
+    }
+
+    private void takeSnapshots(Interruptions interruptions, BooleanSupplier stopped) {
         var wanted = group.disks().stream().filter(Disk::snapshot).toList();
         try {
             for (var disk : wanted) {
@@ -83,14 +156,14 @@ final class CaptureSession implements AutoCloseable {
     }
 
     private void endPause(Interruption.Result result) {
+        if (!result.intact() && result.length().compareTo(group.maxPause()) >= 0) {
+            throw new PauseException(CaptureFault.of(Cause.TIMED_OUT));
+        }
         if (!failures.isEmpty()) {
             throw failures.values().iterator().next();
         }
         if (!result.intact()) {
-            throw new FailedException(
-                    result.length().compareTo(group.maxPause()) >= 0
-                            ? Phrase.of("backup.pause.exceeded", group.maxPause().toSeconds())
-                            : Phrase.of("backup.pause.broken"));
+            throw new PauseException(CaptureFault.of(Cause.STARTED));
         }
         pauseMillis = Math.max(1, result.length().toMillis());
     }
@@ -131,40 +204,44 @@ final class CaptureSession implements AutoCloseable {
         }
     }
 
-    /// Exports one archive. Without a pause, a snapshot that was refused or cannot be exported
-    /// leaves it to be read while running.
+    /// Exports one archive. A snapshot that cannot be exported leaves it to be read while running,
+    /// unless the user has chosen the pause.
     BackupItem export(Disk disk, LongConsumer progress) {
         try {
             return read(disk, progress);
         } catch (UnreadableIndex | ClientException failure) {
-            var snapshot = snapshots.get(disk.label());
             boolean unreadable = failure instanceof UnreadableIndex;
-            if ((unreadable || ArchiveDownload.isOutOfSpace(failure))
-                    && snapshot != null
-                    && !group.interrupts()
-                    && failures.putIfAbsent(disk.label(), failure) == null) {
-                LOG.warn("Cannot export the snapshot of {}", disk.label(), failure);
-                download.staged().clear(snapshot);
-                return export(disk, progress);
+            var reason =
+                    unreadable
+                            ? new FailedException(Phrase.of("backup.index.unreadable"))
+                            : failure;
+            if (!(unreadable || ArchiveDownload.isOutOfSpace(failure))
+                    || !disk.snapshot()
+                    || group.insists()) {
+                throw reason;
             }
-            throw unreadable ? new FailedException(Phrase.of("backup.index.unreadable")) : failure;
+            LOG.warn("Cannot export the snapshot of {}", disk.label(), failure);
+            download.staged().clear(snapshots.getOrDefault(disk.label(), ""));
+            return export(
+                    disk.live(unreadable ? fault(reason) : CaptureFault.of(Cause.MEMBER_FULL)),
+                    progress);
         }
     }
 
     private BackupItem read(Disk disk, LongConsumer progress) {
-        boolean failed = failures.containsKey(disk.label());
-        var snapshot = failed ? "" : snapshots.getOrDefault(disk.label(), "");
+        var snapshot = disk.snapshot() ? snapshots.getOrDefault(disk.label(), "") : "";
         var server = download.survey().server().environment().server();
         var lost =
-                new LostAttributes(
-                        !snapshot.isEmpty() && !disk.atomic() && !server.equals("pileus"));
-        var item = download.export(disk.candidate(), snapshot, lost, group.interrupts(), progress);
-        var method =
-                failed || disk.idle().stream().anyMatch(this::mayHaveRun)
-                        ? Method.RUNNING
-                        : disk.method();
+                new LostAttributes(disk.snapshot() && !disk.atomic() && !server.equals("pileus"));
+        boolean marked = group.interrupts() && disk.snapshot();
+        var item = download.export(disk.candidate(), snapshot, lost, marked, progress);
+        var found =
+                disk.idle().stream().anyMatch(this::mayHaveRun)
+                        ? disk.live(CaptureFault.of(Cause.STARTED)).capture()
+                        : disk.capture();
+        long paused = found.isOneMoment() ? pauseMillis : 0;
         return item.read(
-                new Capture(method, method == Method.RUNNING ? 0 : pauseMillis, lost.isAbandoned()),
+                new Capture(found.method(), paused, lost.isAbandoned(), found.fault()),
                 item.unpackedBytes());
     }
 
@@ -190,7 +267,9 @@ final class CaptureSession implements AutoCloseable {
                 interruption.close();
             }
         } finally {
-            snapshots.values().forEach(download.staged()::clear);
+            try (var _ = copying) {
+                snapshots.values().forEach(download.staged()::clear);
+            }
         }
     }
 }

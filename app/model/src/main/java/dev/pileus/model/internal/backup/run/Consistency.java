@@ -1,6 +1,7 @@
 package dev.pileus.model.internal.backup.run;
 
 import com.fasterxml.jackson.annotation.JsonValue;
+import dev.pileus.api.Instance;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
@@ -15,7 +16,7 @@ import java.util.Objects;
 /// @param before a shell command that runs in the instance before its snapshots; may be empty
 /// @param after one that runs after them, also after a failure; may be empty
 public record Consistency(Mode mode, int maxPauseSeconds, String before, String after) {
-    public static final Consistency DEFAULT = new Consistency(Mode.SNAPSHOT, 120, "", "");
+    public static final Consistency DEFAULT = new Consistency(Mode.AUTO, 120, "", "");
 
     static final String MODE_KEY = "user.pileus.backup.consistency";
     static final String MAX_PAUSE_KEY = "user.pileus.backup.max-pause";
@@ -24,8 +25,12 @@ public record Consistency(Mode mode, int maxPauseSeconds, String before, String 
 
     private static final int LONGEST_PAUSE = 86_400;
 
-    /// What may be done to an instance, from the least to the most disruptive.
+    /// What may be done to an instance.
     public enum Mode {
+        /// Pauses it unless one snapshot is enough. If that is not possible, reads it as `SNAPSHOT`
+        /// does, with a fault.
+        AUTO,
+        /// Never interrupts it, and accepts archives of several moments.
         SNAPSHOT,
         PAUSE,
         STOP;
@@ -76,6 +81,14 @@ public record Consistency(Mode mode, int maxPauseSeconds, String before, String 
                 Integer.parseInt(seconds),
                 config.getOrDefault(BEFORE_KEY, before),
                 config.getOrDefault(AFTER_KEY, after));
+    }
+
+    /// Returns whether an instance's key, or else these options, choose a mode.
+    boolean chooses(Mode wanted, Instance instance) {
+        return instance.expandedConfig()
+                .getOrDefault(MODE_KEY, mode.id())
+                .strip()
+                .equals(wanted.id());
     }
 
     private static FailedException badPause(String value) {

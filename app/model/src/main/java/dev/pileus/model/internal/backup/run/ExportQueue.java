@@ -47,7 +47,7 @@ final class ExportQueue {
     private final ArchiveDownload download;
     private final List<BackupCandidate> candidates;
     private final CapturePlan capture;
-    private final Interruptions interruptions;
+    private final CaptureSession.Shared shared;
     private final BackupRoom room;
     private final PlannedChange.Progress progress;
     private final SurveyReads reads;
@@ -64,7 +64,13 @@ final class ExportQueue {
             BackupRoom room,
             PlannedChange.Progress progress) {
         this.capture = capture;
-        this.interruptions = interruptions;
+        var sizes = new DiskSizes(download.api(), download.survey().inventory());
+        this.shared =
+                new CaptureSession.Shared(
+                        interruptions,
+                        new SnapshotCopies(download.api(), sizes, room),
+                        new Turns(),
+                        new Turns());
         this.download = download;
         this.candidates = download.survey().candidates();
         this.room = room;
@@ -154,8 +160,7 @@ final class ExportQueue {
                                     one.label(),
                                     new State(Phrase.of("plan.stage.running"), Tone.OK)));
             try (var session = new CaptureSession(group, download)) {
-                session.begin(interruptions, this::isStopped);
-                group.disks().stream()
+                session.begin(shared, this::isStopped).stream()
                         .takeWhile(_ -> !isStopped())
                         .forEach(one -> export(session, one, queue));
             } catch (RuntimeException failure) {

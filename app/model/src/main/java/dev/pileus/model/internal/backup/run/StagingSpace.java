@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.backup.run;
 
+import dev.pileus.api.MemberState.Usage;
 import dev.pileus.api.Project;
 import dev.pileus.api.StoragePool;
 import dev.pileus.client.ServerApi;
@@ -62,8 +63,11 @@ record StagingSpace(long free, boolean inferred) {
     }
 
     static Optional<Long> poolFree(ServerApi api, String member, String pool) {
+        return ofPool(api, member, pool).map(space -> space.total() - space.used());
+    }
+
+    static Optional<Usage> ofPool(ServerApi api, String member, String pool) {
         return Reads.attempt(() -> api.storagePools().usage(member, pool).space())
-                .filter(space -> space.total() > 0)
-                .map(space -> space.total() - space.used());
+                .filter(space -> space.total() > 0);
     }
 }

@@ -24,8 +24,8 @@ public record BackupManifest(
         List<BackupItem> items,
         List<BackupOmission> omissions,
         List<BackupAttachment> attachments) {
-    /// The newest format, which has added tags to the scope.
-    public static final int VERSION = 2;
+    /// The newest format.
+    public static final int VERSION = 3;
 
     public static final String FILE = "manifest.json";
 
@@ -51,10 +51,14 @@ public record BackupManifest(
         this(version, startedAt, finishedAt, cluster, scope, items, omissions, List.of());
     }
 
-    /// Returns the oldest format that holds a scope. A reader of format 1 would ignore tags, and
-    /// take the backup for one of everything.
-    public static int versionFor(BackupScope scope) {
-        return scope.tags().isEmpty() ? 1 : VERSION;
+    /// Returns the oldest format that holds a backup. A reader of format 1 would ignore tags, and
+    /// take the backup for one of everything. One of format 2 would ignore a [CaptureFault], and
+    /// take it for complete.
+    public static int versionFor(BackupScope scope, List<BackupItem> items) {
+        if (!Capture.faults(items).isEmpty()) {
+            return VERSION;
+        }
+        return scope.tags().isEmpty() ? 1 : 2;
     }
 
     /// The cluster of which a backup was taken.
@@ -71,8 +75,13 @@ public record BackupManifest(
         }
     }
 
-    /// Returns whether the backup holds everything in its scope that a server can export.
+    /// Returns whether the backup [#lacksNothing], and no archive has a [CaptureFault].
     public boolean isComplete() {
+        return lacksNothing() && items.stream().allMatch(item -> item.capture().fault().isEmpty());
+    }
+
+    /// Returns whether the backup holds everything in its scope that a server can export.
+    public boolean lacksNothing() {
         return omissions.stream().noneMatch(one -> one.reason().isFault());
     }
 

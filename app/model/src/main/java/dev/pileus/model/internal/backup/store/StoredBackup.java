@@ -51,7 +51,7 @@ public record StoredBackup(
     /// How far a backup can be relied on.
     public enum State {
         COMPLETE,
-        /// Lacks what its manifest names; the archives that it has are whole.
+        /// Lacks what its manifest names, or has archives with a [CaptureFault].
         INCOMPLETE,
         /// Was reduced by retention to the last copies in it, which are whole.
         THINNED,

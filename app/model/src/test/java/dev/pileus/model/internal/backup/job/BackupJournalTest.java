@@ -246,6 +246,26 @@ class BackupJournalTest {
     }
 
     @Test
+    void onlyASnapshotModeOfVersionFiveWasChosen() throws IOException {
+        var file = journal.file().directory().resolve("journal.json");
+        assertThat(file).content().doesNotContain("consistency");
+        var snapshot = new Consistency(Consistency.Mode.SNAPSHOT, 60, "sync", "");
+        journal.save(
+                BackupSetup.of(
+                        new BackupSettings(folder, BackupScope.EVERYTHING, "", snapshot),
+                        RetentionPolicy.KEEP_ALL,
+                        BackupSchedule.NIGHTLY),
+                NOW);
+        assertThat(journal.requireSetup().consistency()).isEqualTo(snapshot);
+
+        Files.writeString(
+                file, Files.readString(file).replace("\"version\" : 5", "\"version\" : 2"));
+
+        assertThat(journal.requireSetup().consistency())
+                .isEqualTo(new Consistency(Consistency.Mode.AUTO, 60, "sync", ""));
+    }
+
+    @Test
     void onlyAScheduleIntoARepositoryRaisesTheVersion() {
         var file = journal.file().directory().resolve("journal.json");
         var settings =
@@ -312,7 +332,7 @@ class BackupJournalTest {
 
         var saved = journal.schedule("default").orElseThrow();
         assertThat(ENGLISH.text(saved.setup().words()))
-                .contains("/mnt/nas every day at 03:05", "daily 7", "snapshot");
+                .contains("/mnt/nas every day at 03:05", "daily 7", "auto");
         assertThat(saved.access().map(JobAccess::target)).contains("prod");
         assertThat(journal.status().failure()).isPresent();
     }
@@ -423,7 +443,7 @@ class BackupJournalTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"{\"version\":5}", "{\"version\":2}", "{\"version\":1}", "", "{"})
+    @ValueSource(strings = {"{\"version\":6}", "{\"version\":2}", "{\"version\":1}", "", "{"})
     void reportsAndKeepsAFileThatItCannotRead(String text) throws IOException {
         var file = Files.writeString(journal.file().directory().resolve("journal.json"), text);
 
@@ -432,7 +452,7 @@ class BackupJournalTest {
         }
         assertThat(open("new", "m1", "m2", "m3").status().fault()).isPresent();
         assertThat(age("web"))
-                .contains("not known", text.contains("5") ? "newer Pileus" : "damaged");
+                .contains("not known", text.contains("6") ? "newer Pileus" : "damaged");
         assertThat(file).hasContent(text);
     }
 

@@ -11,6 +11,10 @@ import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupListing;
+import dev.pileus.model.internal.backup.store.Capture;
+import dev.pileus.model.internal.backup.store.CaptureFault;
+import dev.pileus.model.internal.backup.store.CaptureFault.Cause;
+import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.backup.worth.BackupWorth;
 import dev.pileus.model.internal.backup.worth.ProofResult.Verdict;
 import dev.pileus.model.internal.backup.worth.ProofResults;
@@ -20,6 +24,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +48,25 @@ class GoodCopiesTest {
 
         scenario.backUp(PAUSED, "db");
         assertThat(scenario.prune(1)).containsExactly("last", "", "");
+    }
+
+    @Test
+    void backupsThatCouldNotPauseDisplaceAllButThoseOfOneMoment() throws IOException {
+        var fault = new CaptureFault(Cause.TOO_LARGE, 300, "");
+        var torn = new Capture(RUNNING, 0, false, Optional.of(fault));
+        scenario.backUp(RUNNING, "db");
+        var first = scenario.backUp(torn, "db");
+        assertThat(first.state()).isEqualTo(StoredBackup.State.INCOMPLETE);
+        assertThat(first.requireManifest().version()).isEqualTo(3);
+        assertThat(first.store().read("latest").items().getFirst().capture()).isEqualTo(torn);
+        scenario.backUp(torn, "db");
+        assertThat(scenario.prune(1)).containsExactly("last", "", "");
+
+        scenario.backUp(PAUSED, "db");
+        scenario.backUp(PAUSED, "db");
+        scenario.backUp(torn, "db");
+        scenario.backUp(torn, "db");
+        assertThat(scenario.prune(2)).containsExactly("last", "last", "last", "last", "");
     }
 
     @Test

@@ -39,13 +39,24 @@ public final class StoreScenario {
     }
 
     public StoredBackup backUp(Capture.Method method, String... instances) throws IOException {
+        return backUp(Capture.of(method), instances);
+    }
+
+    public StoredBackup backUp(Capture capture, String... instances) throws IOException {
         try (var draft = unfinishedRun(instances)) {
             var items =
                     Stream.of(instances)
-                            .map(name -> ArchiveFixture.item(name).read(Capture.of(method), 0))
+                            .map(name -> ArchiveFixture.item(name).read(capture, 0))
                             .toList();
             return draft.publish(
-                    new BackupManifest(1, now, now, PROD, BackupScope.EVERYTHING, items, List.of()),
+                    new BackupManifest(
+                            BackupManifest.versionFor(BackupScope.EVERYTHING, items),
+                            now,
+                            now,
+                            PROD,
+                            BackupScope.EVERYTHING,
+                            items,
+                            List.of()),
                     new BackupDefinitions(
                             List.of(), List.of(), List.of(), List.of(), List.of(), List.of()));
         }

@@ -7,8 +7,13 @@ import dev.pileus.api.Json;
 import dev.pileus.api.Project;
 import dev.pileus.api.StoragePool;
 import dev.pileus.api.StorageVolume;
+import dev.pileus.model.internal.backup.pause.InterruptionTarget;
 import dev.pileus.model.internal.backup.run.Consistency.Mode;
 import dev.pileus.model.internal.backup.store.BackupScope;
+import dev.pileus.model.internal.backup.store.Capture;
+import dev.pileus.model.internal.backup.store.CaptureFault;
+import dev.pileus.model.internal.backup.store.CaptureFault.Cause;
+import dev.pileus.model.internal.state.ApartRules;
 import dev.pileus.model.internal.state.ShutdownLimit;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.LxdStandIn;
@@ -18,12 +23,16 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class CapturePlanTest {
+    private static final long GB = 1_000_000_000;
+    private static final OwnHost HOST = new OwnHost(Set.of("10:66:6a:00:00:01"));
+
     private final List<Instance> instances = new ArrayList<>();
     private final List<BackupCandidate> volumes = new ArrayList<>();
     private final List<Project> projects = new ArrayList<>();
@@ -32,7 +41,111 @@ class CapturePlanTest {
     private BackupScope scope = BackupScope.EVERYTHING;
 
     @Test
-    void theDefaultUsesOnlyAtomicSnapshotsAndInterruptsNothing() {
+    void theDefaultPausesUnlessOneSnapshotIsEnough() {
+        running("alone", "zfs", Map.of("security.nesting", "true"), Map.of());
+        running("plain", "dir", Map.of(), Map.of());
+        running("reader", "zfs", Map.of(), Map.of("source", volume("docs"), "readonly", "true"));
+        running("writer", "zfs", Map.of(), Map.of("source", volume("data")));
+        running("owner", "zfs", Map.of(), Map.of("source", volume("own"), "dependent", "true"));
+        running("nesting", "btrfs", Map.of("security.nesting", "true"), Map.of());
+        running("exempt", "dir", Map.of(Consistency.MODE_KEY, "snapshot"), Map.of());
+
+        assertThat(methods(plan(Consistency.DEFAULT)))
+                .containsExactlyInAnyOrder(
+                        "alone snapshot",
+                        "plain paused",
+                        "reader snapshot",
+                        "docs stopped",
+                        "writer paused",
+                        "data paused",
+                        "owner paused",
+                        "nesting paused",
+                        "exempt running");
+    }
+
+    @Test
+    void theConsoleNeverPausesTheInstanceInWhichItRuns() {
+        running("a", "dir", Map.of("volatile.eth0.hwaddr", "10:66:6A:00:00:01"), Map.of());
+        running("b", "dir", Map.of("volatile.eth0.hwaddr", "10:66:6a:00:00:02"), Map.of());
+
+        assertThat(methods(plan(Mode.AUTO))).containsExactly("a running OWN_HOST", "b paused");
+        assertThat(plan(Mode.STOP).refused()).containsOnlyKeys("default/a");
+    }
+
+    @Test
+    void replicasTakeTurns() {
+        running("a", "dir", Map.of(ApartRules.KEY, "etcd"), Map.of());
+        running("b", "dir", Map.of(), Map.of());
+
+        assertThat(plan(Mode.AUTO).groups())
+                .map(CaptureGroup::services)
+                .containsExactly(Set.of("default/etcd"), Set.of());
+    }
+
+    @Test
+    void withoutItsPauseAGroupKeepsItsCommandsAndAtomicSnapshots() {
+        running("a", "dir", Map.of(), Map.of("source", volume("data")));
+        var paused = plan(new Consistency(Mode.AUTO, 60, "sync", "")).groups().getFirst();
+
+        var group = paused.unpaused(CaptureFault.of(Cause.TIMED_OUT));
+
+        assertThat(group.interrupts()).isFalse();
+        assertThat(group.targets()).map(InterruptionTarget::before).containsExactly("sync");
+        assertThat(group.disks()).map(CaptureGroup.Disk::snapshot).containsExactly(false, true);
+        assertThat(group.disks()).allMatch(disk -> disk.capture().fault().isPresent());
+    }
+
+    @Test
+    void theDefaultBeginsOnlyAPauseThatFitsItsLimitAndItsPool() throws Exception {
+        running("a", "dir", Map.of(), Map.of("source", volume("data")));
+        var small = Map.of("default/a", 5 * GB);
+        var large = Map.of("default/a", 7 * GB);
+
+        assertThat(obstacle(Mode.AUTO, small, 90)).isEmpty();
+        assertThat(obstacle(Mode.AUTO, large, 90))
+                .contains(new CaptureFault(Cause.TOO_LARGE, 71, ""));
+        assertThat(obstacle(Mode.PAUSE, large, 90)).isEmpty();
+        var full = new CaptureFault(Cause.POOL_FULL, 5 * GB, "dir");
+        assertThat(obstacle(Mode.AUTO, small, 95)).contains(full);
+        assertThat(obstacle(Mode.PAUSE, small, 95)).contains(full);
+    }
+
+    @Test
+    void aDiskOfUnknownSizeIsCopiedOnlyIfAllThatItsPoolHoldsWouldFit() throws Exception {
+        running("a", "dir", Map.of(), Map.of());
+
+        assertThat(obstacle(Mode.AUTO, Map.of(), 40)).isEmpty();
+        assertThat(obstacle(Mode.AUTO, Map.of(), 50))
+                .contains(CaptureFault.of(Cause.SIZE_UNKNOWN, "dir"));
+        assertThat(obstacle(Mode.PAUSE, Map.of(), 50)).isEmpty();
+    }
+
+    @Test
+    void aMeasuredPauseReplacesTheAssumedSpeed() {
+        running("a", "dir", Map.of(), Map.of());
+        var plan = plan(Mode.AUTO);
+        var paused = new Capture(Capture.Method.PAUSED, 19_500, false, Optional.empty());
+        var previous = Map.of("default/a", plan.expected().getFirst().read(paused, 30 * GB));
+
+        assertThat(SnapshotCopies.seconds(plan.groups().getFirst(), 31 * GB, previous))
+                .isEqualTo(30);
+    }
+
+    /// Judges the first group in a pool of 100 GB.
+    private Optional<CaptureFault> obstacle(Mode mode, Map<String, Long> sizes, long used)
+            throws Exception {
+        try (var lxd = new LxdStandIn(LxdStandIn.Release.LXD_6_9);
+                var client = lxd.client()) {
+            lxd.answer(
+                    "/1.0/storage-pools/dir/resources",
+                    Map.of("space", Map.of("total", 100 * GB, "used", used * GB)));
+            return new SnapshotCopies(client, new DiskSizes(client, contents()), room(Map.of()))
+                    .obstacle(plan(mode).groups().getFirst(), sizes);
+        }
+    }
+
+    @Test
+    void theModeSnapshotUsesOnlyAtomicSnapshotsAndInterruptsNothing() {
         running("alone", "zfs", Map.of(), Map.of());
         running("plain", "dir", Map.of(), Map.of());
         running("reader", "zfs", Map.of(), Map.of("source", volume("docs"), "readonly", "true"));
@@ -81,8 +194,8 @@ class CapturePlanTest {
         var plan = plan(Mode.PAUSE);
 
         assertThat(targets(plan)).isEmpty();
-        assertThat(methods(plan)).contains("a running", "b running", "data separate");
-        assertThat(plan.remarks()).hasSize(1);
+        assertThat(methods(plan)).contains("a running", "b running EXEMPT", "data separate");
+        assertThat(methods(plan(Mode.AUTO))).isEqualTo(methods(plan));
     }
 
     @Test
@@ -104,7 +217,8 @@ class CapturePlanTest {
     void aVolumeWithAnUnlistedUserIsReadWhileRunning() {
         volume("data", "/1.0/instances/hidden?project=other");
 
-        assertThat(methods(plan(Mode.PAUSE))).containsExactly("data running");
+        assertThat(methods(plan(Mode.PAUSE))).containsExactly("data running HIDDEN_WRITER");
+        assertThat(methods(plan(Mode.SNAPSHOT))).containsExactly("data running");
     }
 
     @Test
@@ -115,9 +229,10 @@ class CapturePlanTest {
 
         var plan = plan(Mode.PAUSE);
 
-        assertThat(methods(plan)).containsExactly("a paused", "data running", "idle running");
+        assertThat(methods(plan))
+                .containsExactly(
+                        "a paused", "data running HIDDEN_WRITER", "idle running HIDDEN_WRITER");
         assertThat(volumes).map(plan::takesSnapshot).containsExactly(false, true);
-        assertThat(plan.remarks()).containsExactly(Remark.caution("backup.consistency.obscured"));
     }
 
     @Test
@@ -127,6 +242,7 @@ class CapturePlanTest {
 
         assertThat(methods(plan(Mode.SNAPSHOT))).containsExactly("a running");
         assertThat(plan(Mode.SNAPSHOT).remarks()).hasSize(1);
+        assertThat(methods(plan(Mode.AUTO))).containsExactly("a running FORBIDDEN");
         assertThat(plan(Mode.STOP).refused()).containsOnlyKeys("default/a");
         assertThat(targets(plan(Mode.STOP))).isEmpty();
 
@@ -136,9 +252,11 @@ class CapturePlanTest {
     }
 
     @Test
-    void onlyTheDefaultDoesWithoutASnapshotForLackOfRoom() {
+    void onlyAChosenPauseKeepsItsSnapshotDespiteLackOfRoom() {
         running("a", "zfs", Map.of(), Map.of());
         cramped = Set.of("default/a");
+
+        assertThat(methods(plan(Mode.AUTO))).containsExactly("a running MEMBER_FULL");
 
         assertThat(methods(plan(Mode.SNAPSHOT))).containsExactly("a running");
         assertThat(methods(plan(Mode.PAUSE))).containsExactly("a paused");
@@ -172,14 +290,14 @@ class CapturePlanTest {
         running("b", "dir", Map.of(), Map.of());
         running("c", "dir", Map.of(), Map.of());
 
-        assertThat(shortages(Mode.PAUSE, 21))
+        assertThat(shortages(Mode.AUTO, 42))
                 .containsExactly(
                         Remark.caution(
                                 "backup.room.pool.short",
                                 "dir",
                                 new Phrase.Bytes(42),
                                 new Phrase.Bytes(40)));
-        assertThat(shortages(Mode.PAUSE, 20)).isEmpty();
+        assertThat(shortages(Mode.AUTO, 40)).isEmpty();
         assertThat(shortages(Mode.SNAPSHOT, 50)).isEmpty();
     }
 
@@ -199,19 +317,13 @@ class CapturePlanTest {
                             size,
                             "default/zfs/data",
                             99L);
-            var room =
-                    new BackupRoom(
-                            sizes,
-                            0,
-                            0,
-                            OptionalLong.empty(),
-                            false,
-                            Map.of(),
-                            Set.of(),
-                            Map.of(),
-                            Map.of());
-            return room.inPool(client, "", "dir", plan(mode).groups()).stream().toList();
+            return room(sizes).inPool(client, "", "dir", plan(mode).groups()).stream().toList();
         }
+    }
+
+    private static BackupRoom room(Map<String, Long> sizes) {
+        return new BackupRoom(
+                sizes, 0, 0, OptionalLong.empty(), false, Map.of(), Set.of(), Map.of(), Map.of());
     }
 
     private CapturePlan plan(Mode mode) {
@@ -219,12 +331,12 @@ class CapturePlanTest {
     }
 
     private CapturePlan plan(Consistency options) {
-        return new CapturePlan(contents(), contents().selected(), options, cramped, obscured);
+        return new CapturePlan(contents(), contents().selected(), options, cramped, obscured, HOST);
     }
 
     private ScopeContents contents() {
         var pools =
-                Stream.of("dir", "zfs")
+                Stream.of("dir", "zfs", "btrfs")
                         .map(name ->
                                 Json.mapper()
                                         .convertValue(
@@ -239,7 +351,13 @@ class CapturePlanTest {
         var disk = new HashMap<>(attached);
         disk.putAll(Map.of("type", "disk", "pool", "zfs", "path", "/data"));
         var devices =
-                Map.of("root", Map.of("type", "disk", "path", "/", "pool", pool), "data", disk);
+                Map.of(
+                        "root",
+                        Map.of("type", "disk", "path", "/", "pool", pool),
+                        "data",
+                        disk,
+                        "eth0",
+                        Map.of("type", "nic"));
         var fields =
                 Map.of(
                         "name",
@@ -265,7 +383,14 @@ class CapturePlanTest {
 
     private static List<String> methods(CapturePlan plan) {
         return plan.expected().stream()
-                .map(one -> one.name() + " " + one.capture().method().id())
+                .map(item ->
+                        item.name()
+                                + " "
+                                + item.capture().method().id()
+                                + item.capture()
+                                        .fault()
+                                        .map(fault -> " " + fault.cause())
+                                        .orElse(""))
                 .toList();
     }
 

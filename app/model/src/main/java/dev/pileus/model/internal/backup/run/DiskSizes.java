@@ -1,0 +1,149 @@
+package dev.pileus.model.internal.backup.run;
+
+import dev.pileus.api.Instance;
+import dev.pileus.api.StorageVolume;
+import dev.pileus.base.internal.ShellWords;
+import dev.pileus.base.internal.Sizes;
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.internal.backup.run.ScopeContents.Attachment;
+import dev.pileus.model.internal.calls.Reads;
+import dev.pileus.model.internal.readiness.InstanceCommand;
+import dev.pileus.model.store.InstanceKey;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/// Finds out how much a snapshot on `dir` has to copy. Without quotas, a server reports no usage
+/// there, so `du` runs in the container. Methods block.
+final class DiskSizes {
+    /// The size of a block device that has none configured.
+    private static final String DEFAULT_BLOCK_SIZE = "10GiB";
+
+    private static final Pattern LAST_TOTAL = Pattern.compile("(\\d{1,15})\\t[^\\n]*$");
+
+    private final ServerApi api;
+    private final ScopeContents inventory;
+    private final DiskWriters writers;
+
+    DiskSizes(ServerApi api, ScopeContents inventory) {
+        this.api = api;
+        this.inventory = inventory;
+        this.writers = new DiskWriters(inventory);
+    }
+
+    /// Returns the bytes that a server reports as used; empty if it reports none.
+    static Optional<Long> reported(ServerApi api, BackupCandidate disk) {
+        var source = disk.source();
+        return Reads.attempt(() ->
+                        api.collections()
+                                .at(source.member())
+                                .get(source.path("state"), disk.project(), JsonNode.class)
+                                .value())
+                .map(state ->
+                        state.at(disk.volume() == null ? "/disk/root/usage" : "/usage/used")
+                                .asLong(0))
+                .filter(bytes -> bytes > 0);
+    }
+
+    /// Returns the present size of a disk in bytes, or an upper bound for a block device; empty if
+    /// nothing tells it.
+    ///
+    /// @param limit for `du`
+    Optional<Long> measure(BackupCandidate disk, Duration limit, BooleanSupplier stopped) {
+        return reported(api, disk)
+                .or(() -> disk.isBlock() ? bound(disk) : count(disk, limit, stopped));
+    }
+
+    /// The file of a block device is sparse, and so takes no more than the whole pool uses.
+    private Optional<Long> bound(BackupCandidate disk) {
+        var own =
+                Stream.ofNullable(disk.instance())
+                        .flatMap(BackupCandidate::disks)
+                        .filter(device -> "/".equals(device.get("path")));
+        var ofVolume = Stream.ofNullable(disk.volume()).map(StorageVolume::config);
+        var ofPool =
+                inventory.pools().stream()
+                        .filter(pool -> pool.name().equals(disk.pool()))
+                        .map(pool -> pool.config().getOrDefault("volume.size", ""));
+        var size =
+                Stream.concat(
+                                Stream.concat(own, ofVolume)
+                                        .map(keys -> keys.getOrDefault("size", "")),
+                                ofPool)
+                        .filter(Predicate.not(String::isEmpty))
+                        .findFirst()
+                        .orElse(DEFAULT_BLOCK_SIZE);
+        long used =
+                StagingSpace.ofPool(api, disk.member(), disk.pool())
+                        .map(space -> space.used())
+                        .orElse(Long.MAX_VALUE);
+        return Sizes.parseBytes(size).stream().mapToObj(bytes -> Math.min(bytes, used)).findFirst();
+    }
+
+    private Optional<Long> count(BackupCandidate disk, Duration limit, BooleanSupplier stopped) {
+        var instance = disk.instance();
+        if (instance != null) {
+            return count(instance, "/", limit, stopped);
+        }
+        return writers.uses(disk).stream()
+                .filter(use -> use.user().isRunning() && mountsWhole(use))
+                .findFirst()
+                .flatMap(use -> count(use.user(), use.path(), limit, stopped));
+    }
+
+    private static boolean mountsWhole(Attachment use) {
+        return BackupCandidate.disks(use.user())
+                .filter(device -> use.path().equals(device.get("path")))
+                .anyMatch(device -> device.getOrDefault("source", "").matches("(custom/)?[^/]+"));
+    }
+
+    private Optional<Long> count(
+            Instance instance, String folder, Duration limit, BooleanSupplier stopped) {
+        var top = absolute(folder);
+        var below =
+                BackupCandidate.disks(instance)
+                        .map(device -> absolute(device.getOrDefault("path", "/")))
+                        .filter(path ->
+                                !path.equals(top)
+                                        && path.startsWith(top.equals("/") ? top : top + "/"))
+                        .map(ShellWords::quotedIfNeeded)
+                        .toList();
+        var script = script(ShellWords.quotedIfNeeded(top), below);
+        // The status is 1 if a file has vanished meanwhile, which leaves the total usable.
+        var result = new InstanceCommand(script, limit).run(api, InstanceKey.of(instance), stopped);
+        var total = LAST_TOTAL.matcher(result.output());
+        return result.status().isPresent() && total.find()
+                ? Optional.of(Long.parseLong(total.group(1)) * 1024)
+                : Optional.empty();
+    }
+
+    /// Returns a script that prints the KiB of a folder. Other disks of the host's file system are
+    /// within reach of `-x`: GNU's `du` excludes them, and BusyBox's counts them for the first
+    /// argument that names them.
+    private static String script(String folder, List<String> otherDisks) {
+        var excludes =
+                otherDisks.stream()
+                        .map(path -> "--exclude=" + path)
+                        .collect(Collectors.joining(" "));
+        return """
+        exec 2>/dev/null
+        du --exclude=x /dev/null >/dev/null && exec du -skx %3$s %1$s
+        set --
+        for disk in %2$s; do
+            [ "$(stat -c %%d "$disk")" = "$(stat -c %%d %1$s)" ] && set -- "$@" "$disk"
+        done
+        exec du -skx "$@" %1$s
+        """
+                .formatted(folder, String.join(" ", otherDisks), excludes);
+    }
+
+    private static String absolute(String path) {
+        return "/" + path.replaceAll("^/+|/+$", "");
+    }
+}
