@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Profile;
+import dev.pileus.base.internal.Sizes;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.Command;
@@ -12,6 +13,7 @@ import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.OwnCluster;
 import dev.pileus.testkit.PileusCluster;
+import dev.pileus.testkit.RealBtrfs;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealIncus;
 import dev.pileus.testkit.RealIncus6;
@@ -23,6 +25,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -102,6 +105,33 @@ config device add web host disk source=/usr/share path=/host
                     .doesNotContain(",own,");
             backups.client("import " + backup.file(backup.items().getFirst()).name());
             assertThat(backups.client("storage volume list default -f csv")).contains(",own,");
+        }
+    }
+
+    @Test
+    @RealIncus
+    @RealBtrfs
+    void theEstimateOfACloneIncludesItsImage() {
+        try (var cluster = IncusCluster.start(ClusterOptions.size(1))) {
+            var backups = new BackupFixture(cluster, home);
+            backups.client("storage create cow btrfs size=1GiB --target m1");
+            backups.client("storage create cow btrfs");
+            // Only with a quota does btrfs report a usage.
+            backups.client("init busybox web --storage cow --device root,size=100MiB");
+            backups.client("snapshot create web");
+
+            var plan = backups.run("--dry-run").out();
+
+            var estimate =
+                    Pattern.compile("default/web .* at least ([\\d.,]+) (\\wiB)").matcher(plan);
+            assertThat(estimate.find()).as(plan).isTrue();
+            double bytes =
+                    Double.parseDouble(estimate.group(1).replace(",", ""))
+                            * Sizes.parseBytes("1" + estimate.group(2)).orElseThrow();
+            var archive = backups.complete().items().getFirst();
+            assertThat(bytes)
+                    .as(plan)
+                    .isBetween(0.9 * archive.bytes(), 1.1 * archive.unpackedBytes());
         }
     }
 

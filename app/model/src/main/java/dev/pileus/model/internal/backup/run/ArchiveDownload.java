@@ -1,7 +1,6 @@
 package dev.pileus.model.internal.backup.run;
 
 import dev.pileus.api.Instance;
-import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.api.Operation;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.client.ClientException;
@@ -77,7 +76,7 @@ record ArchiveDownload(
         var algorithms =
                 new ArrayDeque<>(unpacks(one) ? PlainDownload.fastAlgorithms() : List.of("gzip"));
         for (int failures = 0; ; ) {
-            var before = snapshots(one);
+            var before = one.snapshots(api);
             rewrites |= before.stream().anyMatch(StagedExports::isTemporarySnapshot);
             var algorithm =
                     rewrites || unpacks(one)
@@ -121,18 +120,6 @@ record ArchiveDownload(
         return failed instanceof ClientException client
                 && client.failure() instanceof Failure.OperationFailed(var error)
                 && error.contains("no space left");
-    }
-
-    private List<String> snapshots(BackupCandidate one) {
-        if (one.isIso()) {
-            return List.of();
-        }
-        var volume = one.volume();
-        return volume != null
-                ? api.volumes().snapshots(one.pool(), volume)
-                : api.instances().snapshots(one.project(), one.name()).stream()
-                        .map(InstanceSnapshot::name)
-                        .toList();
     }
 
     /// Returns whether the name has ceased to mean what was listed. Servers skip files that vanish
@@ -331,7 +318,7 @@ record ArchiveDownload(
             if (owner.reads.get(path, () -> owner.hasVanished(one)).orElse(false)) {
                 throw new FailedException(Phrase.of("backup.vanished"));
             }
-            var after = owner.snapshots(one);
+            var after = one.snapshots(owner.api);
             boolean deleted =
                     before.stream()
                             .filter(name ->

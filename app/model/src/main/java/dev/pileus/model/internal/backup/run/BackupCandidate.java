@@ -1,7 +1,9 @@
 package dev.pileus.model.internal.backup.run;
 
 import dev.pileus.api.Instance;
+import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.api.StorageVolume;
+import dev.pileus.client.ServerApi;
 import dev.pileus.client.internal.exports.ExportSource;
 import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.internal.backup.store.ArchiveFormat;
@@ -9,6 +11,7 @@ import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupItem.Kind;
 import dev.pileus.model.internal.backup.store.BackupStore;
 import dev.pileus.model.text.Phrase;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -96,6 +99,18 @@ record BackupCandidate(
     /// Returns whether the archive travels compressed, and is stored as a plain tarball.
     boolean isUnpackedFor(BackupStore store) {
         return store.deduplicates() && !isIso();
+    }
+
+    /// Reads the names of its snapshots; blocks.
+    List<String> snapshots(ServerApi api) {
+        if (isIso()) {
+            return List.of();
+        }
+        return volume != null
+                ? api.volumes().snapshots(pool, volume)
+                : api.instances().snapshots(project, name).stream()
+                        .map(InstanceSnapshot::name)
+                        .toList();
     }
 
     ExportSource source() {

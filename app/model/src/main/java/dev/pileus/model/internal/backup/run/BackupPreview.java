@@ -95,7 +95,6 @@ public record BackupPreview(
     }
 
     private PlanSheet.Row row(BackupCandidate one, Messages messages) {
-        var size = room.sizes().get(one.label());
         return new PlanSheet.Row(
                 one.label(),
                 messages.text(one.title()),
@@ -104,9 +103,7 @@ public record BackupPreview(
                         one.running() && !capture.refused().containsKey(one.label()) ? 1 : 0,
                         messages.text(Capture.of(capture.method(one)).words())),
                 one.member(),
-                size == null
-                        ? messages.text("backup.plan.size.unknown")
-                        : messages.quantities().bytes(size),
+                messages.text(room.sizeWords(one.label())),
                 "",
                 Tone.OK);
     }

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 /// members. What cannot be found out is absent, and is reported as unknown.
 ///
 /// @param sizes in bytes, by label; all images count as one
+/// @param partial the labels of the archives that hold more than their size accounts for
 /// @param required the bytes without which the folder is refused
 /// @param deduplicated whether the store takes only what has changed, which is unknown
 /// @param staged by member, the labels of the archives that it stores before their download
@@ -35,6 +36,7 @@ import java.util.stream.Stream;
 /// @param memberFree by member, the space where it stores them
 record BackupRoom(
         Map<String, Long> sizes,
+        Set<String> partial,
         int unsized,
         long required,
         OptionalLong folderFree,
@@ -67,8 +69,14 @@ record BackupRoom(
                 survey.candidates().stream()
                         .filter(one -> !sizes.containsKey(one.label()))
                         .toList();
-        Reads.byKey(others, one -> DiskSizes.reported(api, one))
-                .forEach((one, size) -> sizes.put(one.label(), size));
+        var partial = new HashSet<String>();
+        Reads.byKey(others, new DiskSizes(api, survey.inventory())::estimate)
+                .forEach((one, estimate) -> {
+                    sizes.put(one.label(), estimate.bytes());
+                    if (estimate.partial()) {
+                        partial.add(one.label());
+                    }
+                });
         var staged =
                 survey.candidates().stream()
                         .filter(one ->
@@ -93,6 +101,7 @@ record BackupRoom(
         sizes.put("/1.0/images", survey.imageBytes());
         return new BackupRoom(
                 sizes,
+                partial,
                 unsized,
                 required,
                 stored.store().free(),
@@ -189,6 +198,19 @@ record BackupRoom(
         return space.holds(largest) ? ExportQueue.PER_MEMBER : 1;
     }
 
+    private boolean isSized(String label) {
+        return sizes.containsKey(label) && !partial.contains(label);
+    }
+
+    /// Returns the expected size of an archive, for the plan.
+    Phrase sizeWords(String label) {
+        if (!sizes.containsKey(label)) {
+            return Phrase.of("backup.plan.size.unknown");
+        }
+        var bytes = new Phrase.Bytes(sizes.getOrDefault(label, 0L));
+        return isSized(label) ? bytes : Phrase.of("backup.plan.size.least", bytes);
+    }
+
     private long size(String label) {
         return sizes.getOrDefault(label, 0L) * (doubled.contains(label) ? 2 : 1);
     }
@@ -256,7 +278,10 @@ record BackupRoom(
         }
         return unsized > 0
                 ? Remark.neutral("backup.room.folder.unsized", unsized, free)
-                : Remark.neutral("backup.room.folder.fits", needed, free);
+                : Remark.neutral(
+                        partial.isEmpty() ? "backup.room.folder.fits" : "backup.room.folder.least",
+                        needed,
+                        free);
     }
 
     private Stream<Remark> onMembers() {
@@ -275,7 +300,9 @@ record BackupRoom(
         staged.forEach((member, labels) -> {
             var space = memberFree.get(member);
             if (!refused.keySet().containsAll(labels)
-                    && (space == null || space.inferred() || !sizes.keySet().containsAll(labels))) {
+                    && (space == null
+                            || space.inferred()
+                            || !labels.stream().allMatch(this::isSized))) {
                 unknown.add(member);
             }
         });

@@ -2,9 +2,7 @@ package dev.pileus.model.internal.backup.run;
 
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
-import dev.pileus.api.Project;
 import dev.pileus.api.StatusCode;
-import dev.pileus.api.StoragePool;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.backup.pause.InterruptionTarget;
 import dev.pileus.model.internal.backup.pause.InterruptionTarget.Action;
@@ -34,7 +32,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Decides how each archive of a backup is read. Sends no request.
 final class CapturePlan {
@@ -44,10 +41,8 @@ final class CapturePlan {
     private final ScopeContents inventory;
     private final Consistency options;
     private final DiskWriters writers;
-    private final Map<String, String> drivers;
-    private final Set<String> cramped;
     private final Set<String> obscured;
-    private final OwnHost host;
+    private final CaptureObstacles obstacles;
     private final List<CaptureGroup> groups = new ArrayList<>();
     private final Map<String, Disk> disks = new HashMap<>();
     private final Map<String, Phrase> refused = new HashMap<>();
@@ -64,15 +59,11 @@ final class CapturePlan {
             Set<String> cramped,
             Set<String> obscured,
             OwnHost host) {
-        this.host = host;
+        this.obstacles = new CaptureObstacles(inventory, options, cramped, host);
         this.obscured = obscured;
-        this.cramped = cramped;
         this.inventory = inventory;
         this.options = options;
         this.writers = new DiskWriters(inventory);
-        this.drivers =
-                inventory.pools().stream()
-                        .collect(Collectors.toMap(StoragePool::name, StoragePool::driver));
         writers.connected(candidates).forEach(this::plan);
         groups.forEach(group -> group.disks().forEach(disk -> disks.put(disk.label(), disk)));
         inventory.selectedInstances().stream()
@@ -147,7 +138,7 @@ final class CapturePlan {
         var group = group(part, wishes);
         var obstacle =
                 group.interrupts()
-                        ? obstacle(group, wishes.keySet())
+                        ? obstacles.ofPause(group, wishes.keySet())
                         : Optional.<CaptureFault>empty();
         if (obstacle.isPresent() && group.insists() && obstacle.get().cause() != Cause.EXEMPT) {
             var remark = refusal(part, obstacle.get());
@@ -206,7 +197,7 @@ final class CapturePlan {
     private boolean isOneSnapshotEnough(List<BackupCandidate> part) {
         var disk = part.getFirst();
         boolean nested =
-                "btrfs".equals(drivers.get(disk.pool()))
+                "btrfs".equals(inventory.driver(disk.pool()))
                         && writers.running(disk)
                                 .anyMatch(user -> Flags.isOn(user.setting("security.nesting")));
         return part.size() == 1
@@ -217,31 +208,7 @@ final class CapturePlan {
 
     private boolean isAtomic(BackupCandidate disk) {
         return writers.withDependents(disk).stream()
-                .allMatch(part -> ATOMIC_DRIVERS.contains(drivers.getOrDefault(part.pool(), "")));
-    }
-
-    /// Returns what prevents a group's interruption. An instance whose own key says `snapshot` is
-    /// never interrupted, and a pause of the others alone would not give one moment.
-    private Optional<CaptureFault> obstacle(CaptureGroup group, Set<Instance> users) {
-        var exempt =
-                users.stream()
-                        .filter(user -> user.expandedConfig().containsKey(Consistency.MODE_KEY))
-                        .filter(user -> options.chooses(Mode.SNAPSHOT, user))
-                        .map(user -> CaptureFault.of(Cause.EXEMPT, label(user)));
-        var forbidden =
-                group.disks().stream()
-                        .map(Disk::candidate)
-                        .filter(this::isBlocked)
-                        .map(disk -> CaptureFault.of(Cause.FORBIDDEN, disk.project()));
-        var own =
-                users.stream()
-                        .filter(host::isInside)
-                        .map(user -> CaptureFault.of(Cause.OWN_HOST, label(user)));
-        var full =
-                group.disks().stream()
-                        .filter(disk -> !group.insists() && cramped.contains(disk.label()))
-                        .map(_ -> CaptureFault.of(Cause.MEMBER_FULL));
-        return Stream.of(exempt, forbidden, own, full).flatMap(Function.identity()).findFirst();
+                .allMatch(part -> ATOMIC_DRIVERS.contains(inventory.driver(part.pool())));
     }
 
     private static Remark refusal(List<BackupCandidate> part, CaptureFault fault) {
@@ -254,28 +221,11 @@ final class CapturePlan {
 
     /// Gives up the snapshot of a disk that is not paused, if it is forbidden or has no room.
     private Disk ifSnapshotIsPossible(Disk disk) {
-        boolean blocked = isBlocked(disk.candidate());
-        if (!disk.snapshot() || !(blocked || cramped.contains(disk.label()))) {
-            return disk;
+        var why = obstacles.ofSnapshot(disk.candidate()).filter(_ -> disk.snapshot());
+        if (why.isPresent() && !disk.strict()) {
+            remarks.add(new Remark(Tone.CAUTION, why.get().words()));
         }
-        var why =
-                blocked
-                        ? CaptureFault.of(Cause.FORBIDDEN, disk.candidate().project())
-                        : CaptureFault.of(Cause.MEMBER_FULL);
-        if (!disk.strict()) {
-            remarks.add(new Remark(Tone.CAUTION, why.words()));
-        }
-        return disk.live(why);
-    }
-
-    /// Returns whether a candidate's project forbids snapshots, even to an administrator.
-    private boolean isBlocked(BackupCandidate one) {
-        return inventory.projects().stream()
-                .filter(project -> project.name().equals(one.project()))
-                .map(Project::config)
-                .anyMatch(config ->
-                        Flags.isOn(config.getOrDefault("restricted", ""))
-                                && !"allow".equals(config.get("restricted.snapshots")));
+        return why.map(disk::live).orElse(disk);
     }
 
     /// Reads the keys of an instance. A bad one is reported, and refuses the given candidates.
@@ -333,7 +283,7 @@ final class CapturePlan {
                         written && method != Method.RUNNING,
                         isAtomic(disk),
                         included.stream()
-                                .filter(part -> "dir".equals(drivers.get(part.pool())))
+                                .filter(part -> "dir".equals(inventory.driver(part.pool())))
                                 .toList(),
                         writers.all(disk).filter(user -> !user.isUp()).toList(),
                         isStrict(disk));

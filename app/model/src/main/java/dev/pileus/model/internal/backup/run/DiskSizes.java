@@ -12,6 +12,7 @@ import dev.pileus.model.store.InstanceKey;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -19,9 +20,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/// Finds out how much a snapshot on `dir` has to copy. Without quotas, a server reports no usage
-/// there, so `du` runs in the container. Methods block.
+/// Finds out how large an archive will be, and how much a snapshot on `dir` has to copy. Without
+/// quotas, a server reports no usage there, so `du` runs in the container. Methods block.
 final class DiskSizes {
+    private static final Set<String> CLONING_DRIVERS = Set.of("btrfs", "zfs", "ceph");
+
     /// The size of a block device that has none configured.
     private static final String DEFAULT_BLOCK_SIZE = "10GiB";
 
@@ -37,8 +40,32 @@ final class DiskSizes {
         this.writers = new DiskWriters(inventory);
     }
 
+    /// The expected size of an archive.
+    ///
+    /// @param partial whether the archive holds more than the bytes account for
+    record Estimate(long bytes, boolean partial) {}
+
+    /// Estimates a first archive from the usage that a server reports; empty if it reports none.
+    /// That usage leaves out the blocks that a clone shares with its image, and counts once what
+    /// the archive repeats for each snapshot.
+    Optional<Estimate> estimate(BackupCandidate disk) {
+        return reported(disk).map(used -> withImage(disk, used));
+    }
+
+    private Estimate withImage(BackupCandidate disk, long used) {
+        int copies = 1 + Reads.attempt(() -> disk.snapshots(api)).orElse(List.of()).size();
+        var instance = disk.instance();
+        var base = instance == null ? "" : instance.setting("volatile.base_image");
+        if (base.isEmpty() || !CLONING_DRIVERS.contains(inventory.driver(disk.pool()))) {
+            return new Estimate(used, copies > 1);
+        }
+        return Reads.attempt(() -> api.images().get(disk.project(), base).value())
+                .map(image -> new Estimate(used + copies * image.size(), copies > 1))
+                .orElse(new Estimate(used, true));
+    }
+
     /// Returns the bytes that a server reports as used; empty if it reports none.
-    static Optional<Long> reported(ServerApi api, BackupCandidate disk) {
+    private Optional<Long> reported(BackupCandidate disk) {
         var source = disk.source();
         return Reads.attempt(() ->
                         api.collections()
@@ -56,8 +83,7 @@ final class DiskSizes {
     ///
     /// @param limit for `du`
     Optional<Long> measure(BackupCandidate disk, Duration limit, BooleanSupplier stopped) {
-        return reported(api, disk)
-                .or(() -> disk.isBlock() ? bound(disk) : count(disk, limit, stopped));
+        return reported(disk).or(() -> disk.isBlock() ? bound(disk) : count(disk, limit, stopped));
     }
 
     /// The file of a block device is sparse, and so takes no more than the whole pool uses.

@@ -116,6 +116,15 @@ record ScopeContents(
                 .toList();
     }
 
+    /// Returns the driver of a pool; empty if the pool was not listed.
+    String driver(String pool) {
+        return pools.stream()
+                .filter(listed -> listed.name().equals(pool))
+                .map(StoragePool::driver)
+                .findFirst()
+                .orElse("");
+    }
+
     boolean hasProject(String name) {
         return projects.stream().anyMatch(one -> one.name().equals(name));
     }

@@ -31,6 +31,7 @@ class BackupRoomTest {
         var room =
                 new BackupRoom(
                         SIZES,
+                        Set.of(),
                         0,
                         0,
                         OptionalLong.empty(),
@@ -56,6 +57,7 @@ class BackupRoomTest {
         var room =
                 new BackupRoom(
                         SIZES,
+                        Set.of(),
                         0,
                         60,
                         OptionalLong.of(1),
@@ -88,6 +90,7 @@ class BackupRoomTest {
             Map<String, Long> sizes, long required, Map<String, StagingSpace> free) {
         return new BackupRoom(
                 sizes,
+                Set.of(),
                 3 - sizes.size(),
                 required,
                 OptionalLong.of(60),

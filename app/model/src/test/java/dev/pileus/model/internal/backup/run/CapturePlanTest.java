@@ -323,7 +323,16 @@ class CapturePlanTest {
 
     private static BackupRoom room(Map<String, Long> sizes) {
         return new BackupRoom(
-                sizes, 0, 0, OptionalLong.empty(), false, Map.of(), Set.of(), Map.of(), Map.of());
+                sizes,
+                Set.of(),
+                0,
+                0,
+                OptionalLong.empty(),
+                false,
+                Map.of(),
+                Set.of(),
+                Map.of(),
+                Map.of());
     }
 
     private CapturePlan plan(Mode mode) {
