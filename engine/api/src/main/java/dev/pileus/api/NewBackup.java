@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// @param expiresAt [InstanceSnapshot#NEVER] if the backup does not expire
 /// @param containerOnly the earlier name of `instanceOnly`
 /// @param optimizedStorage whether to use the storage driver's own format, where the server has one
+/// @param allowInconsistent whether the Pileus engine reads files while they change, as Incus and
+///   LXD always do, instead of freezing their writers
 /// @param compressionAlgorithm such as `zstd` or `none`; empty for the server's default
 /// @param target the S3 bucket to which Incus uploads the archive; null to keep it on the server
 public record NewBackup(
@@ -19,6 +21,7 @@ public record NewBackup(
         boolean containerOnly,
         boolean volumeOnly,
         boolean optimizedStorage,
+        boolean allowInconsistent,
         String compressionAlgorithm,
         @Nullable Map<String, String> target) {
     public NewBackup {

@@ -306,13 +306,22 @@ public final class BackupCalls {
     }
 
     /// Asks for format 1 of the archive's description, which every server imports. Servers without
-    /// `backup_metadata_version` have no other, and ignore the field.
+    /// `backup_metadata_version` have no other, and ignore the field. No server may freeze an
+    /// instance for the export: the caller decides about pauses.
     private ObjectNode newBackup(String name, ExportOptions options) {
         var alone = !options.withSnapshots();
         var expiry = time.instant().plus(EXPIRY);
         var wanted =
                 new NewBackup(
-                        name, expiry, alone, alone, alone, false, options.compression(), null);
+                        name,
+                        expiry,
+                        alone,
+                        alone,
+                        alone,
+                        false,
+                        true,
+                        options.compression(),
+                        null);
         return Json.mapper().<ObjectNode>valueToTree(wanted).put("version", 1);
     }
 

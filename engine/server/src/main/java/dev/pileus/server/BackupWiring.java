@@ -5,6 +5,7 @@ import dev.pileus.domain.backups.BackupsService;
 import dev.pileus.domain.backups.ExportService;
 import dev.pileus.domain.backups.Exporter;
 import dev.pileus.domain.backups.ImportService;
+import dev.pileus.domain.backups.MomentReader;
 import dev.pileus.domain.instances.creation.InstanceDelivery;
 import dev.pileus.runtime.backups.ArchiveFolder;
 import dev.pileus.server.http.Forwarder;
@@ -44,7 +45,13 @@ final class BackupWiring {
         this.storage = storage;
         var time = base.sources.time();
         var archives = ArchiveFolder.in(stateDir.resolve("backups"));
-        var exporter = new Exporter(base.global, instances.reading(), storage.reading(), time);
+        var exporter =
+                new Exporter(
+                        base.global,
+                        instances.reading(),
+                        storage.reading(),
+                        new MomentReader(base.differences),
+                        time);
         exports =
                 new ExportService(
                         base.global,

@@ -157,7 +157,10 @@ public final class Daemon implements AutoCloseable {
                         scratch);
         var peers = new PeerClient(clusterPeers, base.liveness, base.cluster);
         var definitions = new DefinitionWiring(base, directory.path(), peers);
-        var storage = new ImageAndVolumeWiring(base, directory.path(), definitions.pools(), peers);
+        var host = new ContainerWiring(base, directory.path(), definitions.pools());
+        var storage =
+                new ImageAndVolumeWiring(
+                        base, directory.path(), definitions.pools(), host.freezer, peers);
         var clusterWiring = new ClusterWiring(base, clusterPeers, peers, definitions, storage);
         var instances =
                 started(
@@ -165,6 +168,7 @@ public final class Daemon implements AutoCloseable {
                                 base,
                                 directory.path(),
                                 definitions,
+                                host,
                                 clusterWiring.members(),
                                 peers,
                                 storage));

@@ -14,6 +14,7 @@ import dev.pileus.domain.images.ImageSecrets;
 import dev.pileus.domain.images.ImageUpdates;
 import dev.pileus.domain.images.ImagesService;
 import dev.pileus.domain.images.RemoteImages;
+import dev.pileus.domain.instances.InstanceFreezer;
 import dev.pileus.domain.instances.creation.ImageSource;
 import dev.pileus.domain.members.Architecture;
 import dev.pileus.domain.members.MemberHooks;
@@ -26,6 +27,7 @@ import dev.pileus.domain.volumes.CustomVolumes;
 import dev.pileus.domain.volumes.IncompleteVolumes;
 import dev.pileus.domain.volumes.VolumeCopying;
 import dev.pileus.domain.volumes.VolumeCreation;
+import dev.pileus.domain.volumes.VolumeFreezer;
 import dev.pileus.domain.volumes.VolumeMemberHooks;
 import dev.pileus.domain.volumes.VolumeRecovery;
 import dev.pileus.domain.volumes.VolumeRelocation;
@@ -71,6 +73,7 @@ final class ImageAndVolumeWiring {
     private final VolumeRelocation relocation;
     final VolumeSnapshotsService snapshots;
     private final VolumeSender sender;
+    private final VolumeFreezer freezer;
     final DifferencePulls pulls;
     final CustomVolumeRefresh refresh;
     final VolumeRecovery recovery;
@@ -78,7 +81,12 @@ final class ImageAndVolumeWiring {
     /// Creates the image and custom volume services.
     ///
     /// @param pools opens this member's storage pools
-    ImageAndVolumeWiring(BaseWiring base, Path stateDir, LocalPools pools, Peers peers) {
+    ImageAndVolumeWiring(
+            BaseWiring base,
+            Path stateDir,
+            LocalPools pools,
+            InstanceFreezer instances,
+            Peers peers) {
         pulls =
                 new DifferencePulls(
                         base.global, base.here, base.differences, peers, base.sources.ids());
@@ -110,7 +118,8 @@ final class ImageAndVolumeWiring {
                         time);
         aliases = new ImageAliasesService(base.global, base.events);
         secrets = new ImageSecrets(base.global, base.tokens, base.sources.random());
-        places = new CustomVolumes(pools, base.differences);
+        freezer = new VolumeFreezer(base.global, base.here, pools, instances, peers);
+        places = new CustomVolumes(pools, base.differences, freezer::of);
 
         volumes = new VolumesService(base.global, base.here, places, work, base.events);
 
@@ -164,6 +173,7 @@ final class ImageAndVolumeWiring {
     void answer(MessageHandlers handlers) {
         copies.answer(handlers);
         sender.answer(handlers);
+        freezer.answer(handlers);
         refresh.offer();
         pulls.answer(handlers);
     }

@@ -6,7 +6,6 @@ import dev.pileus.domain.backups.InstanceAccess;
 import dev.pileus.domain.config.ConfigValues;
 import dev.pileus.domain.confinement.internal.ConfinementWarnings;
 import dev.pileus.domain.evacuation.OfflineMoveService;
-import dev.pileus.domain.guest.GuestApiService;
 import dev.pileus.domain.images.ImageFiles;
 import dev.pileus.domain.images.ImageImportService;
 import dev.pileus.domain.images.ImagePublishing;
@@ -107,17 +106,15 @@ final class InstanceWiring implements AutoCloseable {
             BaseWiring base,
             Path stateDir,
             DefinitionWiring definitions,
+            ContainerWiring host,
             MembersService members,
             Peers peers,
             ImageAndVolumeWiring storage) {
         this.base = base;
         var images = storage.supply();
         var time = base.sources.time();
-        containers =
-                new LxcContainers(
-                        stateDir,
-                        new GuestApiService(base.global, base.here, base.facts.hostName()));
-        volumes = new InstanceVolumes(definitions.pools(), base.differences);
+        containers = host.containers;
+        volumes = host.volumes;
         records = new RecordWriter(base.global, base.here, volumes, work);
         imageVolumes = new ImageVolumes(base.global, base.here, definitions.pools(), work);
         custody =
@@ -148,6 +145,7 @@ final class InstanceWiring implements AutoCloseable {
                 new InstanceRunner(
                         base.global,
                         containers,
+                        host.freezer,
                         launches(definitions),
                         devices,
                         volumes,
@@ -179,7 +177,6 @@ final class InstanceWiring implements AutoCloseable {
                         power,
                         checks,
                         volumes,
-                        containers,
                         base.localClock());
         power.beforeStart(snapshots::takeAtStartup);
         clusterData =
@@ -222,7 +219,7 @@ final class InstanceWiring implements AutoCloseable {
                                 new InstanceRecovery(
                                         base.global,
                                         base.here,
-                                        containers,
+                                        host.freezer,
                                         work,
                                         volumes,
                                         removal,
@@ -298,7 +295,7 @@ final class InstanceWiring implements AutoCloseable {
     }
 
     InstanceAccess reading() {
-        return new InstanceAccess(base.global, instances, snapshots, volumes, containers, work);
+        return new InstanceAccess(base.global, instances, snapshots, volumes, power, work);
     }
 
     /// Creates the service that publishes instances as images.

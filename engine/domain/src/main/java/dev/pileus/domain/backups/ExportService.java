@@ -74,7 +74,7 @@ public final class ExportService {
         return (output, progress) -> {
             try (var _ = compressors.acquire();
                     var archive = archives.write(new CountedOutput(output, progress), algorithm)) {
-                exporter.export(owner, !wanted.withoutSnapshots(), archive);
+                exporter.export(owner, wanted, archive);
                 archive.finish();
             }
         };

@@ -2,13 +2,13 @@ package dev.pileus.domain.backups;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.InstanceSnapshot;
+import dev.pileus.api.NewBackup;
 import dev.pileus.api.VolumeSnapshot;
 import dev.pileus.api.yaml.YamlWriter;
 import dev.pileus.database.Database;
 import dev.pileus.domain.backups.Archives.ArchiveWriter;
-import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.PoolVolume;
-import dev.pileus.domain.storage.VolumeName.Purpose;
+import dev.pileus.domain.transfer.Freezer;
 import java.time.InstantSource;
 import java.util.List;
 
@@ -18,13 +18,19 @@ public final class Exporter {
     private final Database database;
     private final InstanceAccess instances;
     private final VolumeAccess volumes;
+    private final MomentReader moments;
     private final InstantSource time;
 
     public Exporter(
-            Database database, InstanceAccess instances, VolumeAccess volumes, InstantSource time) {
+            Database database,
+            InstanceAccess instances,
+            VolumeAccess volumes,
+            MomentReader moments,
+            InstantSource time) {
         this.database = database;
         this.instances = instances;
         this.volumes = volumes;
+        this.moments = moments;
         this.time = time;
     }
 
@@ -32,34 +38,38 @@ public final class Exporter {
     /// lock.
     ///
     /// @throws ApiException 404 if it has been deleted, or has left this member
-    void export(BackupOwner owner, boolean withSnapshots, ArchiveWriter archive)
+    void export(BackupOwner owner, NewBackup wanted, ArchiveWriter archive)
             throws InterruptedException {
         switch (owner.kind()) {
             case INSTANCE ->
                     instances
                             .locks()
                             .<RuntimeException>alone(
-                                    owner.id(), _ -> instance(owner.id(), withSnapshots, archive));
+                                    owner.id(), _ -> instance(owner.id(), wanted, archive));
             case VOLUME ->
                     volumes.locks()
                             .<RuntimeException>alone(
-                                    owner.id(), _ -> volume(owner.id(), withSnapshots, archive));
+                                    owner.id(), _ -> volume(owner.id(), wanted, archive));
         }
     }
 
-    private void instance(long id, boolean withSnapshots, ArchiveWriter archive)
+    private void instance(long id, NewBackup wanted, ArchiveWriter archive)
             throws InterruptedException {
         var instance = instances.reload(id);
         var files = instances.volumes().whole(instance);
         var snapshots =
-                withSnapshots ? instances.snapshots().list(instance) : List.<InstanceSnapshot>of();
+                wanted.withoutSnapshots()
+                        ? List.<InstanceSnapshot>of()
+                        : instances.snapshots().list(instance);
         var description =
                 ArchiveDescription.of(
                         instance.withoutState(), snapshots, files.pool(), driver(files));
         addSnapshots(description, files, archive);
         var directory = ArchiveKind.INSTANCE.current();
         if (instances.isUp(instance)) {
-            addInUse(directory, files, id, archive);
+            var freezer =
+                    wanted.allowInconsistent() ? Freezer.NONE : instances.power().freezer(instance);
+            moments.read(files, id, freezer, folder -> archive.addTree(directory, folder));
         } else {
             addIdle(directory, files, archive);
         }
@@ -69,19 +79,23 @@ public final class Exporter {
                 time.instant());
     }
 
-    private void volume(long id, boolean withSnapshots, ArchiveWriter archive)
+    private void volume(long id, NewBackup wanted, ArchiveWriter archive)
             throws InterruptedException {
         var volume = volumes.reload(id);
         var files = volumes.files(volume);
-        var snapshots = withSnapshots ? volumes.snapshots(volume) : List.<VolumeSnapshot>of();
+        var snapshots =
+                wanted.withoutSnapshots() ? List.<VolumeSnapshot>of() : volumes.snapshots(volume);
         addSnapshots(
                 ArchiveDescription.of(
                         volumes.service().show(volume), snapshots, files.pool(), driver(files)),
                 files,
                 archive);
-        // Always treats a custom volume as in use, since an instance can start to use it at any
-        // time.
-        addInUse(ArchiveKind.VOLUME.current(), files, id, archive);
+        var freezer = wanted.allowInconsistent() ? Freezer.NONE : volumes.freezer(volume);
+        moments.read(
+                files,
+                id,
+                freezer,
+                folder -> archive.addTree(ArchiveKind.VOLUME.current(), folder));
     }
 
     /// Adds `index.yaml`, which importers expect as the archive's first entry, and then the files
@@ -94,25 +108,6 @@ public final class Exporter {
             try (var snapshot = files.openSnapshot(name)) {
                 archive.addTree(description.kind().snapshot(name), snapshot.path());
             }
-        }
-    }
-
-    /// Archives a volume that may be written to meanwhile, from a temporary snapshot if the pool is
-    /// copy-on-write. Recovery deletes the snapshot if the daemon dies meanwhile.
-    private static void addInUse(String directory, PoolVolume files, long id, ArchiveWriter archive)
-            throws InterruptedException {
-        if (!files.has(PoolFeature.COPY_ON_WRITE)) {
-            archive.addTree(directory, files.mount());
-            return;
-        }
-        var temporary = Purpose.SNAPSHOT.of(id);
-        try {
-            files.snapshot(temporary);
-            try (var snapshot = files.openSnapshot(temporary)) {
-                archive.addTree(directory, snapshot.path());
-            }
-        } finally {
-            files.deleteSnapshot(temporary);
         }
     }
 

@@ -3,12 +3,12 @@ package dev.pileus.domain.backups;
 import dev.pileus.api.ApiException;
 import dev.pileus.database.Database;
 import dev.pileus.domain.KeyedLocks;
-import dev.pileus.domain.instances.Containers;
 import dev.pileus.domain.instances.InstanceVolumes;
 import dev.pileus.domain.instances.Instances;
 import dev.pileus.domain.instances.StoredInstance;
 import dev.pileus.domain.instances.lifecycle.InstancesService;
 import dev.pileus.domain.instances.lifecycle.SnapshotsService;
+import dev.pileus.domain.instances.power.InstanceRunner;
 
 /// Reads this member's instances for exports and for copies to other servers.
 public record InstanceAccess(
@@ -16,7 +16,7 @@ public record InstanceAccess(
         InstancesService service,
         SnapshotsService snapshots,
         InstanceVolumes volumes,
-        Containers containers,
+        InstanceRunner power,
         KeyedLocks locks) {
     /// Reloads an instance whose lock is held.
     ///
@@ -28,6 +28,6 @@ public record InstanceAccess(
     }
 
     public boolean isUp(StoredInstance instance) {
-        return containers.power(instance.handle()).isUp();
+        return power.power(instance).isUp();
     }
 }

@@ -5,6 +5,7 @@ import dev.pileus.api.VolumeSnapshot;
 import dev.pileus.database.Database;
 import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.transfer.Freezer;
 import dev.pileus.domain.volumes.CustomVolumes;
 import dev.pileus.domain.volumes.StoredVolume;
 import dev.pileus.domain.volumes.StoredVolume.StoredVolumeSnapshot;
@@ -28,6 +29,10 @@ public record VolumeAccess(
     /// Returns the files of a volume whose lock is held, after finishing an interrupted restore.
     public PoolVolume files(StoredVolume volume) {
         return volumes.whole(volume);
+    }
+
+    public Freezer freezer(StoredVolume volume) {
+        return volumes.freezer(volume);
     }
 
     /// Returns the complete snapshots of a volume.

@@ -8,7 +8,6 @@ import dev.pileus.domain.backups.VolumeAccess;
 import dev.pileus.domain.copies.CopyLink.Selection;
 import dev.pileus.domain.copies.CopyOffer.OfferedInstance;
 import dev.pileus.domain.copies.CopyOperations.CopySubject;
-import dev.pileus.domain.instances.InstanceFreezer;
 import dev.pileus.domain.instances.StoredInstance;
 import dev.pileus.domain.storage.PoolVolume;
 import dev.pileus.domain.transfer.DifferencePulls;
@@ -138,9 +137,7 @@ public final class CopySource {
                         all ? instances.snapshots().list(instance) : List.of());
         var files = instances.volumes().whole(instance);
         var freezer =
-                wanted.allowInconsistent()
-                        ? Freezer.NONE
-                        : new InstanceFreezer(instances.containers(), instance, files);
+                wanted.allowInconsistent() ? Freezer.NONE : instances.power().freezer(instance);
         send(
                 new CopyOffer(all, offered, List.of()),
                 new OfferedFiles(files, id, snapshot, running, freezer),
@@ -158,7 +155,8 @@ public final class CopySource {
         var snapshots = all ? volumes.snapshots(volume) : List.<VolumeSnapshot>of();
         // Always treats a custom volume's current files as in use, since an instance can start to
         // use it at any time.
-        var offered = new OfferedFiles(files, id, snapshot, snapshot.isEmpty(), Freezer.NONE);
+        var freezer = wanted.allowInconsistent() ? Freezer.NONE : volumes.freezer(volume);
+        var offered = new OfferedFiles(files, id, snapshot, snapshot.isEmpty(), freezer);
         send(new CopyOffer(all, null, snapshots), offered, link);
     }
 

@@ -329,6 +329,10 @@ public final class PoolVolume {
         return driver.usage(name, snapshot);
     }
 
+    public long freeSpace() {
+        return driver.freeSpace();
+    }
+
     public boolean hasSubvolumes() {
         return driver.hasSubvolumes();
     }

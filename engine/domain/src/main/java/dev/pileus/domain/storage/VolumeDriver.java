@@ -180,6 +180,12 @@ public interface VolumeDriver {
     /// @param snapshot may be [#CURRENT]
     Usage usage(VolumeName volume, String snapshot);
 
+    /// Returns the free bytes of the pool's file system. Only a driver whose snapshots are full
+    /// copies must implement it.
+    default long freeSpace() {
+        return Long.MAX_VALUE;
+    }
+
     /// Returns the bytes that count against a volume's quota, without its nested subvolumes; 0 if
     /// they are not counted. Takes no more than a few system calls.
     default long countedUsage(VolumeName volume) {

@@ -21,7 +21,8 @@ public record VolumeName(Kind kind, String name) {
 
     /// Why a volume or snapshot has a temporary name.
     public enum Purpose {
-        /// Marks a volume that is being filled, and may be incomplete.
+        /// Marks a volume that is being filled, and may be incomplete, or a copy that is being
+        /// sent.
         INCOMING,
         /// Marks a complete copy whose files are to replace those of the original volume.
         RESTORED,

@@ -110,12 +110,7 @@ public final class DifferencePulls {
     }
 
     /// A volume, with the names of its snapshots by row ID.
-    public record FoundVolume(PoolVolume volume, Map<Long, String> snapshots, Freezer freezer) {
-
-        public FoundVolume(PoolVolume volume, Map<Long, String> snapshots) {
-            this(volume, snapshots, Freezer.NONE);
-        }
-    }
+    public record FoundVolume(PoolVolume volume, Map<Long, String> snapshots, Freezer freezer) {}
 
     private record Offer(KeyedLocks locks, VolumeFinder finder) {}
 
@@ -202,12 +197,15 @@ public final class DifferencePulls {
         }
     }
 
-    /// Sends a volume's current files. On a copy-on-write pool, where cloning costs nothing, it
-    /// sends a temporary clone, so that the files of a volume in use are consistent. Other pools
-    /// need the freezer for that.
+    /// Sends one moment of a volume's current files: a temporary clone or snapshot where that costs
+    /// nothing, and otherwise the files themselves while their writers are frozen.
     public static void sendOwnFiles(
             Outgoing outgoing, PoolVolume volume, long row, Freezer freezer, StreamSink sink)
             throws InterruptedException {
+        if (volume.has(PoolFeature.MULTI_MOUNT)) {
+            freezer.readSnapshot(volume, row, snapshot -> outgoing.send(volume, snapshot, sink));
+            return;
+        }
         if (!volume.has(PoolFeature.COPY_ON_WRITE)) {
             freezer.whileFrozen(() -> outgoing.send(volume, VolumeDriver.CURRENT, sink));
             return;

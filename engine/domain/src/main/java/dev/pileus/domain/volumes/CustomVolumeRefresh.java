@@ -79,7 +79,8 @@ public final class CustomVolumeRefresh {
                                     .collect(
                                             Collectors.toMap(
                                                     StoredVolumeSnapshot::id,
-                                                    StoredVolumeSnapshot::name)));
+                                                    StoredVolumeSnapshot::name)),
+                            places.freezer(volume));
                 });
     }
 

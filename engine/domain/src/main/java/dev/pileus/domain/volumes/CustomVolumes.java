@@ -11,20 +11,30 @@ import dev.pileus.domain.storage.VolumeCopier;
 import dev.pileus.domain.storage.VolumeName;
 import dev.pileus.domain.storage.VolumeName.Purpose;
 import dev.pileus.domain.storage.VolumeSettings;
+import dev.pileus.domain.transfer.Freezer;
 import java.util.List;
+import java.util.function.Function;
 
 /// Finds custom volumes in this member's pools. Safe for use by many threads.
 public final class CustomVolumes {
     private final LocalPools pools;
     private final VolumeCopier copier;
+    private final Function<StoredVolume, Freezer> freezers;
 
-    public CustomVolumes(LocalPools pools, VolumeCopier copier) {
+    public CustomVolumes(
+            LocalPools pools, VolumeCopier copier, Function<StoredVolume, Freezer> freezers) {
         this.pools = pools;
         this.copier = copier;
+        this.freezers = freezers;
     }
 
     VolumeCopier copier() {
         return copier;
+    }
+
+    /// Returns the freezer of the instances that use a custom volume.
+    public Freezer freezer(StoredVolume volume) {
+        return freezers.apply(volume);
     }
 
     /// Returns the volume that holds a custom volume's files.

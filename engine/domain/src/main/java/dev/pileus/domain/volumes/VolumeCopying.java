@@ -13,6 +13,7 @@ import dev.pileus.domain.options.SnapshotSchedule;
 import dev.pileus.domain.options.VolumeSizes;
 import dev.pileus.domain.peers.Peers;
 import dev.pileus.domain.projects.Projects;
+import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.PoolVolume;
 import dev.pileus.domain.storage.VolumeDriver;
 import dev.pileus.domain.storage.VolumeName;
@@ -109,11 +110,16 @@ public final class VolumeCopying {
         // still writing.
         var staged = places.incoming(volume);
         var samePool = source.member() == here.id() && source.pool().equals(volume.pool());
-        // Prefers differences for a volume in use, since they cope with files that shrink.
+        var clones =
+                samePool
+                        && staged.has(PoolFeature.COPY_ON_WRITE)
+                        && (volume.snapshots().isEmpty() || staged.hasSubvolumes());
+        // Pulls a volume in use unless it is cloned, since only a pull freezes its users.
         var inUse =
                 snapshot.isEmpty()
                         && !database.read(reader -> VolumeUses.instances(reader, source)).isEmpty();
-        if (!samePool && (inUse || staged.needsDifferences(!volume.snapshots().isEmpty()))) {
+        if ((inUse && !clones)
+                || (!samePool && staged.needsDifferences(!volume.snapshots().isEmpty()))) {
             pullDifferences(source, snapshot, volume, staged);
         } else if (source.member() == here.id() && volume.snapshots().isEmpty()) {
             var from =

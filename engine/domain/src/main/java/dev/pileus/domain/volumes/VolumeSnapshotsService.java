@@ -175,7 +175,7 @@ public final class VolumeSnapshotsService {
             new SnapshotFiles(files)
                     .add(
                             snapshot.name(),
-                            files::snapshot,
+                            pending -> places.freezer(volume).snapshot(files, pending),
                             () -> markComplete(volume, snapshot.name()));
         } catch (RuntimeException | InterruptedException e) {
             forget(volume, snapshot.name());

@@ -1,5 +1,6 @@
 package dev.pileus.domain.volumes;
 
+import dev.pileus.api.Flags;
 import dev.pileus.database.Reader;
 import dev.pileus.domain.Urls;
 import dev.pileus.domain.instances.Instances;
@@ -44,11 +45,28 @@ final class VolumeUses {
 
     /// Returns the URLs of the instances that have the volume as a disk.
     static List<String> instances(Reader reader, StoredVolume volume) {
-        var near = volume.shared() ? Instances.all(reader) : Instances.on(reader, volume.member());
-        return near.stream()
+        return near(reader, volume).stream()
                 .filter(instance -> has(reader, instance, volume))
                 .map(StoredInstance::url)
                 .toList();
+    }
+
+    /// Returns the instances that have the volume as a disk that is not read-only.
+    static List<StoredInstance> writers(Reader reader, StoredVolume volume) {
+        return near(reader, volume).stream()
+                .filter(instance ->
+                        writes(instance, volume) && sees(reader, instance.project(), volume))
+                .toList();
+    }
+
+    private static boolean writes(StoredInstance instance, StoredVolume volume) {
+        return instance.expandedDevices().values().stream()
+                .anyMatch(device ->
+                        names(device, volume) && !Flags.isOn(device.getOrDefault("readonly", "")));
+    }
+
+    private static List<StoredInstance> near(Reader reader, StoredVolume volume) {
+        return volume.shared() ? Instances.all(reader) : Instances.on(reader, volume.member());
     }
 
     static boolean has(Reader reader, StoredInstance instance, StoredVolume volume) {

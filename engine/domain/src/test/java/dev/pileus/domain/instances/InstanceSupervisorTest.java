@@ -355,6 +355,7 @@ class InstanceSupervisorTest {
                 new InstanceRunner(
                         alone,
                         server.containers,
+                        server.freezer,
                         server.launches,
                         null,
                         server.volumes,

@@ -20,6 +20,7 @@ import dev.pileus.domain.projects.ProjectsService;
 import dev.pileus.domain.purge.ProjectPurge;
 import dev.pileus.domain.storage.PlainVolumes;
 import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.transfer.Freezer;
 import dev.pileus.domain.volumes.CustomVolumes;
 import dev.pileus.domain.volumes.IncompleteVolumes;
 import dev.pileus.domain.volumes.VolumeCluster;
@@ -58,7 +59,9 @@ class ProjectPurgeTest {
         projects = new ProjectsService(database, List.of(new ProfileReferences()), server.events);
         var devices = new Devices((_, _, _) -> false, _ -> Optional.empty());
         profiles = new ProfilesService(database, (_, _) -> List.of(), devices, server.events);
-        places = new CustomVolumes(PlainVolumes.in(folder), PoolVolume::createCopyOf);
+        places =
+                new CustomVolumes(
+                        PlainVolumes.in(folder), PoolVolume::createCopyOf, _ -> Freezer.NONE);
         volumes =
                 new VolumeCreation(
                         new IncompleteVolumes(

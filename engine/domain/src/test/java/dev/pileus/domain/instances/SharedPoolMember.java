@@ -43,6 +43,7 @@ import dev.pileus.domain.volumes.SharedPoolUpkeep;
 import dev.pileus.domain.volumes.StoredVolume;
 import dev.pileus.domain.volumes.VolumeCreation;
 import dev.pileus.domain.volumes.VolumeCustody;
+import dev.pileus.domain.volumes.VolumeFreezer;
 import dev.pileus.domain.volumes.VolumeRecovery;
 import dev.pileus.domain.volumes.VolumeSnapshotsService;
 import dev.pileus.domain.volumes.VolumesService;
@@ -103,7 +104,9 @@ public final class SharedPoolMember {
                                 List.of(),
                                 events),
                         Instances::counts);
-        var places = new CustomVolumes(pools, PoolVolume::createCopyOf);
+        var freezer = new VolumeFreezer(database, here, pools, server.freezer, peers);
+        freezer.answer(all.handlers(here.name()));
+        var places = new CustomVolumes(pools, PoolVolume::createCopyOf, freezer::of);
         var locks = new KeyedLocks();
         supervisor = server.keeper;
         volumes = new VolumesService(database, here, places, locks, events);

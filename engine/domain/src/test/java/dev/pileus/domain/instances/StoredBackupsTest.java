@@ -17,10 +17,14 @@ import dev.pileus.domain.backups.BackupsService;
 import dev.pileus.domain.backups.ExportService;
 import dev.pileus.domain.backups.Exporter;
 import dev.pileus.domain.backups.InstanceAccess;
+import dev.pileus.domain.backups.MomentReader;
 import dev.pileus.domain.backups.VolumeAccess;
 import dev.pileus.domain.config.ConfigValues;
 import dev.pileus.domain.storage.PlainVolumes;
 import dev.pileus.domain.storage.PoolVolume;
+import dev.pileus.domain.transfer.Freezer;
+import dev.pileus.domain.transfer.OneFileDifferences;
+import dev.pileus.domain.transfer.VolumeDifferences;
 import dev.pileus.domain.volumes.CustomVolumes;
 import dev.pileus.domain.volumes.VolumesService;
 import java.io.InputStream;
@@ -129,7 +133,8 @@ class StoredBackupsTest {
         return server.end(
                 backups.creating(
                         owner,
-                        new NewBackup(name, expiry, false, false, false, false, "none", null)));
+                        new NewBackup(
+                                name, expiry, false, false, false, false, false, "none", null)));
     }
 
     private void assertStored(String... names) {
@@ -141,7 +146,9 @@ class StoredBackupsTest {
 
     private BackupsService service(ThisMember here) {
         var database = server.database;
-        var places = new CustomVolumes(PlainVolumes.in(folder), PoolVolume::createCopyOf);
+        var places =
+                new CustomVolumes(
+                        PlainVolumes.in(folder), PoolVolume::createCopyOf, _ -> Freezer.NONE);
         var volumes = new VolumesService(database, here, places, server.work, server.events);
         var exporter =
                 new Exporter(
@@ -151,9 +158,10 @@ class StoredBackupsTest {
                                 server.instances,
                                 server.snapshots,
                                 server.volumes,
-                                server.containers,
+                                server.runner,
                                 server.work),
                         new VolumeAccess(database, volumes, places, server.work),
+                        new MomentReader(new VolumeDifferences(new OneFileDifferences())),
                         server.clock);
         var archives = new FileNames();
         var exports =

@@ -101,6 +101,7 @@ public final class TestServer implements AutoCloseable {
     final Path pool;
 
     final InstanceRunner runner;
+    final InstanceFreezer freezer;
 
     /// Mounts the custom volumes.
     Function<PoolVolume, Path> mounter = PoolVolume::mount;
@@ -139,10 +140,12 @@ public final class TestServer implements AutoCloseable {
                                 (reader, project, network) -> false, config -> Optional.empty()),
                         disks);
         launches = new ContainerSpecFactory(volumes, disks, new NoNetworks(), () -> 1L << 30);
+        freezer = new InstanceFreezer(containers, volumes);
         runner =
                 new InstanceRunner(
                         database,
                         containers,
+                        freezer,
                         launches,
                         devices,
                         volumes,
@@ -174,7 +177,6 @@ public final class TestServer implements AutoCloseable {
                         runner,
                         checks,
                         volumes,
-                        containers,
                         clock.withZone(ZoneOffset.UTC));
         runner.beforeStart(snapshots::takeAtStartup);
         var reservation =
@@ -209,7 +211,7 @@ public final class TestServer implements AutoCloseable {
                         removal,
                         snapshots,
                         new InstanceRecovery(
-                                database, here, containers, work, volumes, removal, clock));
+                                database, here, freezer, work, volumes, removal, clock));
     }
 
     public static TestServer standalone(Path folder) {

@@ -17,6 +17,7 @@ import dev.pileus.domain.storage.PlainFolders;
 import dev.pileus.domain.storage.PlainVolumes;
 import dev.pileus.domain.storage.PoolVolume;
 import dev.pileus.domain.storage.VolumeMoves;
+import dev.pileus.domain.transfer.Freezer;
 import dev.pileus.domain.transfer.OneFileDifferences;
 import java.io.IOException;
 import java.io.InputStream;
@@ -73,7 +74,8 @@ public final class VolumeCluster implements AutoCloseable {
                                 }
                                 return pools.volumes(pool);
                             },
-                            PoolVolume::createCopyOf);
+                            PoolVolume::createCopyOf,
+                            _ -> Freezer.NONE);
             var events = TestDatabase.silence();
             var tokens = new TokenOperations(here, events, clock, UUID::randomUUID);
             operations =

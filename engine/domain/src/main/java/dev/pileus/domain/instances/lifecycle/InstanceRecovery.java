@@ -6,10 +6,9 @@ import dev.pileus.database.DatabaseException;
 import dev.pileus.domain.KeyedLocks;
 import dev.pileus.domain.KeyedLocks.Held;
 import dev.pileus.domain.ThisMember;
-import dev.pileus.domain.instances.Containers;
+import dev.pileus.domain.instances.InstanceFreezer;
 import dev.pileus.domain.instances.InstanceVolumes;
 import dev.pileus.domain.instances.Instances;
-import dev.pileus.domain.instances.PowerState;
 import dev.pileus.domain.instances.SnapshotsRepository;
 import dev.pileus.domain.instances.StoredInstance;
 import dev.pileus.domain.instances.StoredInstanceSnapshot;
@@ -34,7 +33,7 @@ public final class InstanceRecovery {
 
     private final Database database;
     private final ThisMember here;
-    private final Containers containers;
+    private final InstanceFreezer freezer;
     private final KeyedLocks work;
     private final InstanceVolumes volumes;
     private final VolumeMoves moves;
@@ -44,14 +43,14 @@ public final class InstanceRecovery {
     public InstanceRecovery(
             Database database,
             ThisMember here,
-            Containers containers,
+            InstanceFreezer freezer,
             KeyedLocks work,
             InstanceVolumes volumes,
             InstanceRemoval removal,
             InstantSource time) {
         this.database = database;
         this.here = here;
-        this.containers = containers;
+        this.freezer = freezer;
         this.work = work;
         this.volumes = volumes;
         this.moves = new VolumeMoves(database);
@@ -126,13 +125,7 @@ public final class InstanceRecovery {
         }
         new SnapshotFiles(volume)
                 .recover(snapshots.stream().map(StoredInstanceSnapshot::name).toList());
-        var frozen = volume.temporary(Purpose.SNAPSHOT, instance.id());
-        if (frozen.exists()) {
-            if (containers.power(instance.handle()) == PowerState.FROZEN) {
-                containers.unfreeze(instance.handle());
-            }
-            frozen.delete();
-        }
+        freezer.recover(instance);
         var aside = volume.temporary(Purpose.ASIDE, instance.id());
         if (!volume.exists()) {
             // Puts the original volume back: a restore was interrupted between its two renames.

@@ -13,8 +13,6 @@ import dev.pileus.domain.KeyedLocks.Held;
 import dev.pileus.domain.config.Expiry;
 import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.events.LifecycleEvent;
-import dev.pileus.domain.instances.Containers;
-import dev.pileus.domain.instances.InstanceFreezer;
 import dev.pileus.domain.instances.InstanceNames;
 import dev.pileus.domain.instances.InstanceStatements;
 import dev.pileus.domain.instances.InstanceVolumes;
@@ -31,12 +29,10 @@ import dev.pileus.domain.operations.OperationsService;
 import dev.pileus.domain.options.SnapshotSchedule;
 import dev.pileus.domain.projects.ProjectRoom;
 import dev.pileus.domain.projects.Projects;
-import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.SnapshotFiles;
 import dev.pileus.domain.storage.VolumeMoves;
 import dev.pileus.domain.storage.VolumeName.Purpose;
 import dev.pileus.domain.storage.VolumeSettings;
-import dev.pileus.domain.transfer.Freezer;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,7 +53,7 @@ public final class SnapshotsService {
     private final InstanceRunner power;
     private final DeviceChecks checks;
     private final InstanceVolumes volumes;
-    private final Containers containers;
+
     private final Clock time;
 
     private final VolumeMoves moves;
@@ -71,7 +67,6 @@ public final class SnapshotsService {
             InstanceRunner power,
             DeviceChecks checks,
             InstanceVolumes volumes,
-            Containers containers,
             Clock time) {
         this.database = database;
         this.operations = operations;
@@ -81,7 +76,7 @@ public final class SnapshotsService {
         this.checks = checks;
         this.volumes = volumes;
         this.moves = new VolumeMoves(database);
-        this.containers = containers;
+
         this.time = time;
     }
 
@@ -181,14 +176,10 @@ public final class SnapshotsService {
             return name;
         });
         var volume = volumes.whole(instance);
-        Freezer freezer =
-                volume.has(PoolFeature.COPY_ON_WRITE)
-                        ? Freezer.NONE
-                        : new InstanceFreezer(containers, instance, volume);
         new SnapshotFiles(volume)
                 .add(
                         name,
-                        pending -> freezer.whileFrozen(() -> volume.snapshot(pending)),
+                        pending -> power.freezer(instance).snapshot(volume, pending),
                         () -> insert(instance, name, wanted));
         publish("instance-snapshot-created", instance, name);
     }

@@ -49,6 +49,7 @@ public final class InstanceRunner {
 
     private final Database database;
     private final Containers containers;
+    private final InstanceFreezer freezer;
     private final ContainerSpecFactory launches;
     private final EventHub events;
     private final InstantSource time;
@@ -70,6 +71,7 @@ public final class InstanceRunner {
     public InstanceRunner(
             Database database,
             Containers containers,
+            InstanceFreezer freezer,
             ContainerSpecFactory launches,
             LiveDevices devices,
             InstanceVolumes volumes,
@@ -79,6 +81,7 @@ public final class InstanceRunner {
             RandomGenerator random) {
         this.database = database;
         this.containers = containers;
+        this.freezer = freezer;
         this.launches = launches;
         this.events = events;
         this.time = time;
@@ -104,6 +107,7 @@ public final class InstanceRunner {
     /// @throws ApiException 400 if it is already running, 403 if its project forbids its
     ///   configuration
     public void start(Held held, StoredInstance instance) {
+        freezer.awaitRelease(instance);
         switch (power(instance)) {
             case FROZEN -> {
                 containers.unfreeze(instance.handle());
@@ -229,6 +233,7 @@ public final class InstanceRunner {
     /// Requests a clean shutdown and returns whether the instance stopped within the timeout.
     public boolean shutDown(Held held, StoredInstance instance, Duration timeout)
             throws InterruptedException {
+        freezer.awaitRelease(instance);
         up.remove(instance.handle());
         var ended = containers.shutDown(instance.handle(), timeout);
         if (ended) {
@@ -242,6 +247,7 @@ public final class InstanceRunner {
 
     /// Kills the instance.
     public void kill(Held held, StoredInstance instance) {
+        freezer.noteChange(instance);
         up.remove(instance.handle());
         containers.kill(instance.handle());
         plugs.forget(instance.handle());
@@ -250,6 +256,7 @@ public final class InstanceRunner {
     /// Kills an instance that is shutting down, without its lock: the lock holder is waiting for it
     /// to stop.
     void hurry(StoredInstance instance) {
+        freezer.noteChange(instance);
         containers.kill(instance.handle());
     }
 
@@ -265,6 +272,7 @@ public final class InstanceRunner {
     ///
     /// @throws ApiException 400 if it is stopped or already frozen
     public void freeze(Held held, StoredInstance instance) {
+        freezer.awaitRelease(instance);
         if (power(instance) != PowerState.RUNNING) {
             throw new ApiException(400, "The instance is not running");
         }
@@ -274,13 +282,14 @@ public final class InstanceRunner {
 
     /// Returns the freezer for copies of the instance's files.
     public Freezer freezer(StoredInstance instance) {
-        return new InstanceFreezer(containers, instance, volumes.of(instance));
+        return freezer.of(instance);
     }
 
     /// Resumes a frozen instance.
     ///
     /// @throws ApiException 400 if it is not frozen
     void unfreeze(StoredInstance instance) {
+        freezer.awaitRelease(instance);
         if (power(instance) != PowerState.FROZEN) {
             throw new ApiException(400, "The instance is not frozen");
         }

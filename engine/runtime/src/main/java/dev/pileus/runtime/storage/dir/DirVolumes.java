@@ -168,6 +168,11 @@ public class DirVolumes implements VolumeDriver {
     }
 
     @Override
+    public long freeSpace() {
+        return pool.toFile().getUsableSpace();
+    }
+
+    @Override
     public InputStream send(VolumeName volume, String snapshot) {
         return streams.read(path(volume, snapshot));
     }
