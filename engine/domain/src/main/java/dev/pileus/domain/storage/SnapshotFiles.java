@@ -78,10 +78,10 @@ public record SnapshotFiles(PoolVolume volume) {
         var present = volume.snapshots();
         known.stream().filter(name -> present.contains(PENDING + name)).forEach(this::complete);
         for (var name : volume.snapshots()) {
-            if (name.startsWith(".moving.")) {
-                UnknownData.keepSnapshot(volume, name);
-            } else if (isTemporary(name)) {
+            if (isDisposable(name)) {
                 volume.deleteSnapshot(name);
+            } else if (isTemporary(name)) {
+                UnknownData.keepSnapshot(volume, name);
             }
         }
     }
@@ -104,5 +104,10 @@ public record SnapshotFiles(PoolVolume volume) {
     /// Returns whether a snapshot's name marks work that is in progress or needs [#recover].
     public static boolean isTemporary(String name) {
         return TEMPORARY.matcher(name).matches();
+    }
+
+    /// Returns whether a snapshot's name is a temporary one under which it cannot be the only copy.
+    static boolean isDisposable(String name) {
+        return isTemporary(name) && !name.startsWith(".moving.");
     }
 }

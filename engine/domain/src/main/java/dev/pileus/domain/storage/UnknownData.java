@@ -1,5 +1,7 @@
 package dev.pileus.domain.storage;
 
+import dev.pileus.api.ApiException;
+import dev.pileus.domain.Interrupts;
 import dev.pileus.domain.storage.VolumeName.Purpose;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -24,13 +26,46 @@ public final class UnknownData {
 
     /// Frees a volume's name, and keeps what the pool holds under it.
     public static void keep(PoolVolume volume) {
+        keep(volume, volume.name().name());
+    }
+
+    private static void keep(PoolVolume volume, String formerName) {
         if (volume.exists() || !volume.snapshots().isEmpty()) {
-            var kept =
-                    volume.sibling(
-                            keptName(volume.name().name(), name -> volume.sibling(name).exists()));
+            var kept = volume.sibling(keptName(formerName, name -> volume.sibling(name).exists()));
             volume.adoptSnapshots();
             volume.moveTo(kept);
             LOG.warn("Keeps {} as {}, since the database does not account for it", volume, kept);
+        }
+    }
+
+    /// Deletes a volume and its known snapshots. If it has others, they stay with the emptied
+    /// volume under a kept name, since most drivers cannot hold a snapshot without its volume.
+    ///
+    /// @param formerName the volume's name before it got a temporary one
+    /// @param row the owner's ID in the database
+    /// @param known tests whether a snapshot's name is one that the deletion includes
+    public static void discardKnown(
+            PoolVolume volume, String formerName, long row, Predicate<String> known) {
+        var present = volume.snapshots();
+        var disposable = present.stream().filter(known.or(SnapshotFiles::isDisposable)).toList();
+        if (disposable.size() == present.size()) {
+            volume.discard(row);
+            return;
+        }
+        disposable.forEach(volume::deleteSnapshot);
+        empty(volume, row);
+        keep(volume, formerName);
+    }
+
+    private static void empty(PoolVolume volume, long row) {
+        var empty = volume.temporary(Purpose.INCOMING, row);
+        try {
+            empty.create(VolumeSettings.DEFAULT);
+            Interrupts.run("The deletion", () -> volume.replaceWith(empty));
+        } catch (ApiException e) {
+            // A full pool may refuse the empty volume.
+            LOG.warn("Keeps the files of {} with its unknown snapshots: {}", volume, e.text());
+            empty.delete();
         }
     }
 

@@ -9,6 +9,7 @@ import dev.pileus.domain.storage.VolumeName.Purpose;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /// Renames volumes and snapshots, and moves volumes between pools, without losing data if the
 /// member crashes or the cluster loses its quorum.
@@ -107,8 +108,13 @@ public final class VolumeMoves {
     /// Deletes the database row and the files of a custom volume. The volume gets a temporary name
     /// before the row is deleted, so a new volume of the same name is not affected.
     ///
+    /// @param known as in [UnknownData#discardKnown]
     /// @param deletion deletes the row
-    public void remove(Held held, PoolVolume volume, Function<Reader, Batch> deletion) {
+    public void remove(
+            Held held,
+            PoolVolume volume,
+            Predicate<String> known,
+            Function<Reader, Batch> deletion) {
         setAside(held, volume);
         try {
             database.change(deletion);
@@ -116,7 +122,8 @@ public final class VolumeMoves {
             finish(held, volume, List.of());
             throw refused;
         }
-        aside(held.row(), volume).discard(held.row());
+        UnknownData.discardKnown(
+                aside(held.row(), volume), volume.name().name(), held.row(), known);
     }
 
     /// Completes a move: gives the temporary volume its final name and deletes leftover copies.

@@ -89,7 +89,7 @@ public final class IncompleteVolumes {
         Function<Reader, Batch> deletion =
                 reader -> VolumesRepository.delete(VolumesService.again(reader, volume));
         if (placed) {
-            moves.remove(held, places.of(volume), deletion);
+            moves.remove(held, places.of(volume), _ -> true, deletion);
         } else {
             database.change(deletion);
         }

@@ -21,6 +21,7 @@ import dev.pileus.domain.storage.PoolDefaults;
 import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.VolumeDriver;
 import dev.pileus.domain.storage.VolumeMoves;
+import dev.pileus.domain.volumes.StoredVolume.StoredVolumeSnapshot;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -239,7 +240,7 @@ public final class VolumesService {
         events.publish(wanted.event("storage-volume-renamed", here).with("old_name", which.name()));
     }
 
-    /// Deletes a volume of this member, with its snapshots.
+    /// Deletes a volume of this member, with the snapshots that the database lists.
     ///
     /// @throws ApiException 400 if it is in use
     public void delete(StoredVolume which) {
@@ -249,8 +250,12 @@ public final class VolumesService {
 
     private void deleteAlone(Held held, StoredVolume which) {
         var gone = database.readLatest(reader -> unused(reader, which));
+        var known = gone.wholeSnapshots().stream().map(StoredVolumeSnapshot::name).toList();
         moves.remove(
-                held, places.of(gone), reader -> VolumesRepository.delete(unused(reader, gone)));
+                held,
+                places.of(gone),
+                known::contains,
+                reader -> VolumesRepository.delete(unused(reader, gone)));
         publish("storage-volume-deleted", gone);
     }
 

@@ -104,6 +104,25 @@ public abstract class VolumeDriverContract {
     }
 
     @Test
+    void anUnknownSnapshotSurvivesTheDeletionOfItsVolume() throws Exception {
+        var volume = new PoolVolume("p", driver(), filled("a", "listed"));
+        volume.snapshot("before");
+        write(volume.name(), "precious");
+        volume.snapshot("unknown");
+        write(volume.name(), "current");
+        volume.snapshot("after");
+        volume.snapshot(Purpose.SNAPSHOT.of(7));
+
+        UnknownData.discardKnown(volume, "a", 7, List.of("before", "after")::contains);
+
+        assertThat(driver().list(volume.name().kind()))
+                .isEqualTo(Map.of(".kept.1.a", List.of("unknown")));
+        assertThat(read(volume(".kept.1.a"), "unknown")).isEqualTo("precious");
+        assertThat(driver().mount(volume(".kept.1.a")))
+                .isDirectoryNotContaining(Files::isRegularFile);
+    }
+
+    @Test
     void listsUnusualNamesByKind() throws Exception {
         var volume = VolumeName.custom("my-project", "a@b%c:é_-" + "x".repeat(40));
         driver().create(volume, settings());

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.Command;
+import dev.pileus.testkit.OwnCluster;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealContainers;
 import dev.pileus.testkit.RealPileus;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -59,6 +61,37 @@ class OlderDatabaseIT {
                     .allSatisfy(folder -> assertThat(folder.resolve("f")).hasContent("precious"));
             cluster.incus("init", "published", "again", "-s", "p");
         }
+    }
+
+    @Test
+    void keepsUnknownSnapshotsThroughADeletionAndAMove(
+            @OwnCluster({"m1", "m2"}) PileusCluster cluster) throws IOException {
+        var pool = cluster.member("m1").stateDir().resolve("storage-pools/default");
+        cluster.incus("init", IMAGE, "c", "--target", "m1");
+        cluster.incus("storage", "volume", "create", "default", "v", "--target", "m1");
+        Files.writeString(pool.resolve("containers/c/rootfs/f"), "precious");
+        Files.writeString(pool.resolve("custom/default_v/f"), "precious");
+        for (var name : List.of("listed", "unknown")) {
+            cluster.incus("snapshot", "create", "c", name);
+            cluster.incus("storage", "volume", "snapshot", "create", "default", "v", name);
+        }
+        for (var table : List.of("instances_snapshots", "storage_volumes_snapshots")) {
+            cluster.incus(
+                    "admin", "sql", "global", "DELETE FROM " + table + " WHERE name = 'unknown'");
+        }
+
+        cluster.incus("delete", "c");
+        cluster.incus(
+                "storage volume move default/v default/v --target m1 --destination-target m2"
+                        .split(" "));
+
+        var ofInstance = pool.resolve("containers-snapshots/.kept.1.c");
+        var ofVolume = pool.resolve("custom-snapshots/.kept.1.default_v");
+        assertThat(ofInstance.resolve("unknown/rootfs/f")).hasContent("precious");
+        assertThat(ofVolume.resolve("unknown/f")).hasContent("precious");
+        assertThat(List.of(ofInstance, ofVolume))
+                .allSatisfy(kept -> assertThat(kept.toFile().list()).containsExactly("unknown"));
+        cluster.incus("init", IMAGE, "c", "--target", "m1");
     }
 
     /// Runs a script in the state directory between a stop and a start of the daemon.

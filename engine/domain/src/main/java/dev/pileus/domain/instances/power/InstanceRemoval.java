@@ -8,13 +8,16 @@ import dev.pileus.domain.instances.Containers;
 import dev.pileus.domain.instances.InstanceStatements;
 import dev.pileus.domain.instances.InstanceVolumes;
 import dev.pileus.domain.instances.Instances;
+import dev.pileus.domain.instances.SnapshotsRepository;
 import dev.pileus.domain.instances.StoredInstance;
+import dev.pileus.domain.instances.StoredInstanceSnapshot;
 import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.PoolVolume;
 import dev.pileus.domain.storage.UnknownData;
 import dev.pileus.domain.storage.VolumeName.Purpose;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /// Deletes instances on this member. The row is deleted last, so that an interrupted deletion is
 /// completed when the member restarts.
@@ -28,8 +31,9 @@ public final class InstanceRemoval {
     private final EventHub events;
     private final KeyedLocks work;
 
-    /// The IDs of the incomplete rows that are known to own the volume of their name.
-    private final Set<Long> owners = ConcurrentHashMap.newKeySet();
+    /// The IDs of the incomplete rows that are known to own the volume of their name, each with a
+    /// test for the snapshots that it owns.
+    private final Map<Long, Predicate<String>> owners = new ConcurrentHashMap<>();
 
     public InstanceRemoval(
             Database database,
@@ -46,7 +50,7 @@ public final class InstanceRemoval {
 
     /// Records that a new instance's files have been given its name, so that [#undo] deletes them.
     public void claim(Held held) {
-        owners.add(held.row());
+        owners.put(held.row(), _ -> true);
     }
 
     /// Drops the record of [#claim] once the instance is complete.
@@ -57,7 +61,10 @@ public final class InstanceRemoval {
     /// Deletes a stopped instance and publishes `instance-deleted`.
     public void remove(Held held, StoredInstance instance) {
         if (instance.whole()) {
-            claim(held);
+            var snapshots =
+                    database.readLatest(reader -> SnapshotsRepository.all(reader, instance));
+            var known = snapshots.stream().map(StoredInstanceSnapshot::name).toList();
+            owners.put(held.row(), known::contains);
         }
         database.change(reader ->
                 InstanceStatements.incomplete(Instances.latestInAnyProject(reader, instance)));
@@ -69,7 +76,7 @@ public final class InstanceRemoval {
     /// of its name is not known, that is kept under another name, so that the creation can be
     /// repeated.
     public void removeAbandoned(Held held, StoredInstance instance) {
-        if (!owners.contains(held.row())) {
+        if (!owners.containsKey(held.row())) {
             UnknownData.keep(volumes.of(instance));
         }
         undo(held, instance);
@@ -99,8 +106,9 @@ public final class InstanceRemoval {
     /// Deletes the instance's files from this host, but not its row.
     private void clear(StoredInstance instance) {
         var volume = volumes.of(instance);
-        if (owners.contains(instance.id())) {
-            volume.discard(instance.id());
+        var known = owners.get(instance.id());
+        if (known != null) {
+            UnknownData.discardKnown(volume, volume.name().name(), instance.id(), known);
         }
         clearUnfinished(instance, volume);
         if (!volume.exists()) {
