@@ -47,8 +47,13 @@ final class VolumeRules {
         if (!size.equals(before.get("size"))) {
             VolumeSizes.requireValid(size);
         }
-        return DiskLimits.of(reader, Projects.known(reader, volume.project()))
-                .checkVolume(replaced, volume.name(), volume.pool(), size);
+        var limits = DiskLimits.of(reader, Projects.known(reader, volume.project()));
+        // A volume of the same name is this one before a change, or before its move to another
+        // member.
+        if (Volumes.named(reader, volume.pool(), volume.project(), volume.name()).isEmpty()) {
+            limits.requireEnforced(volume.pool());
+        }
+        return limits.checkVolume(replaced, volume.name(), volume.pool(), size);
     }
 
     /// Returns the keys of a new volume: the pool's defaults, overridden by the requested keys.

@@ -23,9 +23,9 @@ class VolumeQuotasTest {
     void open() {
         cluster = new VolumeCluster(folder, "m1");
         cluster.run(
-                "INSERT INTO storage_pools (id, name, driver, state) VALUES (9, 'sized', 'btrfs', 1)");
+                "INSERT INTO storage_pools (id, name, driver, state) VALUES (9, 'sized', 'btrfs', 1), (10, 'other', 'btrfs', 1)");
         cluster.run(
-                "INSERT INTO storage_pools_nodes (storage_pool_id, node_id, state) SELECT 9, id, 1 FROM nodes");
+                "INSERT INTO storage_pools_nodes (storage_pool_id, node_id, state) SELECT p.id, n.id, 1 FROM storage_pools p, nodes n WHERE p.id >= 9");
         m1 = cluster.one("m1");
     }
 
@@ -90,9 +90,28 @@ class VolumeQuotasTest {
                                         m1.relocation.move(
                                                 "default",
                                                 volume,
-                                                new VolumePost("w", "p1", "", false)))
+                                                new VolumePost("w", "other", "", false)))
                                 .err())
                 .isEmpty();
+    }
+
+    @Test
+    void aLimitRefusesOnlyNewVolumesInAPoolWithoutQuotas() {
+        var sized = VolumeCluster.wanted("old", "custom", "", Map.of("size", "1MiB"), null);
+        var old = m1.creation.create("p1", "default", sized);
+        var enforced = create("v", "1MiB");
+        cluster.run(
+                "INSERT INTO projects_config (project_id, key, value) VALUES (1, 'limits.disk.pool.p1', '4MiB')");
+
+        resize(old, "2MiB");
+
+        assertThatThrownBy(() -> m1.creation.create("p1", "default", VolumeCluster.empty("w")))
+                .hasMessageContaining("cannot enforce \"limits.disk.pool.p1\"");
+        assertThatThrownBy(() ->
+                        m1.relocation.move(
+                                "default", enforced, new VolumePost("v", "p1", "", false)))
+                .hasMessageContaining("cannot enforce");
+        m1.creation.create("p2", "default", VolumeCluster.empty("w"));
     }
 
     @Test

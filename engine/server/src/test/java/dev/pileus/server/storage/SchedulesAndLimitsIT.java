@@ -10,11 +10,14 @@ import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealBtrfs;
 import dev.pileus.testkit.RealContainers;
 import dev.pileus.testkit.RealPileus;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.OffsetDateTime;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /// Scheduled snapshots and a project's `limits.disk` on one member with a btrfs pool, driven by the
@@ -83,6 +86,39 @@ class SchedulesAndLimitsIT {
                                 .at("/usage/total")
                                 .asLong())
                 .isEqualTo(172L << 20);
+    }
+
+    @Test
+    void aLimitKeepsNewDisksOffAPoolWithoutQuotas(@TempDir Path folder) {
+        var archive = folder.resolve("old.tar.gz");
+        incus("project create red -c features.images=false");
+        incus("init busybox old -s default -d root,size=64MiB --project red");
+        incus("init busybox sized -s fast -d root,size=64MiB --project red");
+        incus("init busybox outside -s default -d root,size=64MiB");
+        incus("export old " + archive + " -q --project red");
+        incus("project set red limits.disk=1GiB");
+
+        for (var command :
+                List.of(
+                        "init busybox a -s default -d root,size=64MiB --project red",
+                        "storage volume create default v size=64MiB --project red",
+                        "copy old a --project red",
+                        "import " + archive + " a -q --project red",
+                        "move sized -s default --project red",
+                        "move outside --target-project red")) {
+            assertThatThrownBy(() -> incus(command))
+                    .as(command)
+                    .hasMessageContaining("cannot enforce \"limits.disk\" of project \"red\"");
+        }
+
+        incus("config device set old root size=128MiB --project red");
+        incus("snapshot create old s --project red");
+        incus("snapshot restore old s --project red");
+        incus("rename old renamed --project red");
+        incus("move renamed -s fast --project red");
+        incus("import " + archive + " a -q -s fast --project red");
+        assertThat(incus("list -f csv -c nb --project red").lines())
+                .containsExactly("a,fast", "renamed,fast", "sized,fast");
     }
 
     private static void assertOverTheLimit(String command) {

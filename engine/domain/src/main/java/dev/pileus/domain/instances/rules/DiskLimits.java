@@ -9,6 +9,7 @@ import dev.pileus.domain.instances.Instances;
 import dev.pileus.domain.options.VolumeSizes;
 import dev.pileus.domain.projects.Projects;
 import dev.pileus.domain.projects.StoredProject;
+import dev.pileus.domain.storage.PoolDefaults;
 import dev.pileus.domain.storage.VolumeSettings;
 import dev.pileus.domain.storage.internal.ImportQuota;
 import java.util.List;
@@ -99,6 +100,19 @@ public final class DiskLimits {
     public Batch checkVolume(long replaced, String name, String pool, String size) {
         check(() -> roots(""), replaced, List.of(Claim.volume(name, pool, size)), 0);
         return limits.isEmpty() ? Batch.empty() : Batch.builder().add(project.claimRoom()).build();
+    }
+
+    /// Checks that a pool can enforce the size of a disk that is new to it or to the project, if
+    /// the disk counts against a limit. Existing disks are not checked, so that they stay editable.
+    public void requireEnforced(String pool) {
+        var key = limits.containsKey(TOTAL) ? TOTAL : OF_POOL + pool;
+        var defaults = PoolDefaults.of(reader, pool);
+        if (limits.containsKey(key) && !defaults.hasQuotas()) {
+            throw new ApiException(
+                    400,
+                    "Storage pool \"%s\" (%s) has no quotas, so it cannot enforce \"%s\" of project \"%s\". Choose a pool with quotas, such as btrfs, or unset that limit"
+                            .formatted(pool, defaults.driver(), key, project.name()));
+        }
     }
 
     /// Checks that the project stays within `limits.disk` with one more image of the given size.

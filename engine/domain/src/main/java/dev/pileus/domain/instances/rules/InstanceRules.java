@@ -109,6 +109,9 @@ public final class InstanceRules {
         var checked = check(reader, project, own);
         devices.check(reader, project.name(), own, checked.expansion);
         if (project.name().equals(now.project())) {
+            if (!pool.equals(InstanceVolumes.rootPool(now.expandedDevices()))) {
+                DiskLimits.of(reader, project).requireEnforced(pool);
+            }
             checkChanged(reader, project, now.name(), checked.expansion);
         } else {
             // Checks the target project's limits under a project-qualified name, so that an
@@ -155,6 +158,8 @@ public final class InstanceRules {
         var limits = ProjectLimits.of(project);
         try {
             limits.checkOneMore(Instances.count(reader, project));
+            DiskLimits.of(reader, project)
+                    .requireEnforced(InstanceVolumes.rootPool(expansion.devices()));
             checkSums(reader, project, limits, name, expansion);
         } catch (ApiException e) {
             throw new ApiException(
