@@ -191,6 +191,12 @@ public final class OperationChannels implements AutoCloseable {
         /// Sends a ping to detect a dead connection. The reply is ignored.
         void ping() throws InterruptedException;
 
+        /// Waits until the client has read all that was sent, however long that takes. Discards the
+        /// messages that arrive meanwhile.
+        ///
+        /// @throws InterruptedException when the client is gone before that
+        void awaitRead() throws InterruptedException;
+
         /// Returns the next message, or empty on timeout or if the client has disconnected.
         Optional<Message> receive(Duration timeout) throws InterruptedException;
 

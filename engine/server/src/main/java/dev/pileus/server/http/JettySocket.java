@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -35,6 +36,9 @@ public final class JettySocket implements Session.Listener, Socket {
     /// The payload of the ping that follows the last message.
     private static final String LAST = "last";
 
+    /// The payload of the ping that follows a [#FLUSH].
+    private static final String READ = "read";
+
     private static final Duration GLANCE = Duration.ofMillis(50);
     private static final Duration PING_INTERVAL = Duration.ofSeconds(10);
 
@@ -48,7 +52,8 @@ public final class JettySocket implements Session.Listener, Socket {
     private final AtomicBoolean demandDue = new AtomicBoolean();
     private volatile boolean withinMessage;
     private volatile boolean failed;
-    private volatile boolean allRead;
+    private final CountDownLatch allRead = new CountDownLatch(1);
+    private final CountDownLatch flushed = new CountDownLatch(1);
 
     /// Creates the listener of one websocket.
     ///
@@ -85,13 +90,31 @@ public final class JettySocket implements Session.Listener, Socket {
     /// ping and drops the messages behind it. There is no time limit, since the member reads only
     /// as fast as its own client; repeating the ping detects a member that has vanished.
     private void awaitAllRead() throws InterruptedException {
+        awaitPong(allRead, List.of(LAST));
+    }
+
+    @Override
+    public void awaitRead() throws InterruptedException {
+        awaitPong(flushed, List.of(FLUSH, READ));
+        if (flushed.getCount() > 0) {
+            throw new InterruptedException("The websocket has closed before it was read");
+        }
+    }
+
+    /// Repeats the pings until the pong arrives or the socket closes.
+    private void awaitPong(CountDownLatch pong, List<String> pings) throws InterruptedException {
         var nextPing = Deadline.in(Duration.ZERO);
-        while (isOpen() && !allRead) {
+        while (isOpen() && pong.getCount() > 0) {
             if (nextPing.passed()) {
-                ping(LAST);
+                for (var payload : pings) {
+                    ping(payload);
+                }
                 nextPing = Deadline.in(PING_INTERVAL);
             }
-            receive(GLANCE);
+            // Takes the messages out of the way, since the pong is behind them.
+            if (receive(Duration.ZERO).isEmpty()) {
+                var _ = pong.await(GLANCE.toMillis(), TimeUnit.MILLISECONDS);
+            }
         }
     }
 
@@ -117,7 +140,9 @@ public final class JettySocket implements Session.Listener, Socket {
     @Override
     public void onWebSocketPong(ByteBuffer payload) {
         if (payload.equals(StandardCharsets.US_ASCII.encode(LAST))) {
-            allRead = true;
+            allRead.countDown();
+        } else if (payload.equals(StandardCharsets.US_ASCII.encode(READ))) {
+            flushed.countDown();
         }
         session().demand();
     }

@@ -6,6 +6,10 @@ import java.util.Optional;
 
 /// An open websocket. Calls block; sending may be done by several threads at once.
 public interface Socket {
+    /// The payload of the ping after which a relaying member reads on only when its own client has
+    /// read everything.
+    String FLUSH = "flush";
+
     /// Sends a text frame.
     ///
     /// @throws InterruptedException when the other side is gone
@@ -18,6 +22,12 @@ public interface Socket {
 
     /// Sends a keepalive ping, without waiting for the pong.
     void ping() throws InterruptedException;
+
+    /// Waits until the client has read all that was sent, however long that takes, also behind a
+    /// relaying member. Discards the messages that arrive meanwhile. Works once per socket.
+    ///
+    /// @throws InterruptedException when the other side is gone before that
+    void awaitRead() throws InterruptedException;
 
     /// The next message, absent when none came in time or the other side has closed. A long binary
     /// message arrives as several.

@@ -25,6 +25,11 @@ public record SocketLine(Socket socket) implements OperationChannel {
     }
 
     @Override
+    public void awaitRead() throws InterruptedException {
+        socket.awaitRead();
+    }
+
+    @Override
     public Optional<Message> receive(Duration timeout) throws InterruptedException {
         return socket.receive(timeout)
                 .map(message ->

@@ -10,6 +10,7 @@ import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.net.http.WebSocketHandshakeException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -166,6 +167,20 @@ final class SocketRelay implements SocketHandler {
                 var whole = bytes;
                 bytes = ByteBuffer.allocate(0);
                 pass(() -> near().sendBinary(whole));
+            }
+            far.request(1);
+            return null;
+        }
+
+        @Override
+        public @Nullable CompletionStage<?> onPing(WebSocket far, ByteBuffer payload) {
+            if (payload.equals(StandardCharsets.US_ASCII.encode(Socket.FLUSH))) {
+                pass(near()::awaitRead);
+                if (ended.isDone()) {
+                    // Reads no further, since the JDK would answer the next ping in the client's
+                    // place.
+                    return null;
+                }
             }
             far.request(1);
             return null;

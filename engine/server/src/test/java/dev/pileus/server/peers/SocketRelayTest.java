@@ -76,6 +76,18 @@ class SocketRelayTest {
         assertThat(client.read).containsExactly("first", "last", "");
     }
 
+    @Test
+    void onlyTheClientConfirmsThatItHasRead() throws Exception {
+        relay(socket -> {
+            socket.sendText("output");
+            written.set(true);
+            socket.awaitRead();
+            client.read.add("known");
+        });
+
+        assertThat(client.read).containsExactly("output", "confirmed", "known");
+    }
+
     private void write(Socket socket) throws InterruptedException {
         socket.sendBinary(UTF_8.encode("first"));
         socket.ping();
@@ -134,6 +146,11 @@ class SocketRelayTest {
 
         @Override
         public void ping() {}
+
+        @Override
+        public void awaitRead() throws InterruptedException {
+            sendText("confirmed");
+        }
 
         @Override
         public Optional<SocketMessage> receive(Duration timeout) throws InterruptedException {

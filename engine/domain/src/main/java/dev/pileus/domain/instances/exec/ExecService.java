@@ -64,10 +64,8 @@ public final class ExecService {
     /// Starts an operation that runs a command in an instance. With `wait-for-websocket`, the
     /// command starts once the client has connected.
     ///
-    /// @param withControl whether the client is known to connect the optional control channel, so
-    ///   that the command briefly waits for it too
     /// @throws ApiException 400 if the request is invalid, or the instance is stopped or frozen
-    public Operation start(HostedInstance guest, InstanceExec wanted, boolean withControl) {
+    public Operation start(HostedInstance guest, InstanceExec wanted, Client client) {
         var first = pids.pid(guest.handle());
         if (first.isEmpty()) {
             throw new ApiException(400, "Instance is not running");
@@ -83,7 +81,7 @@ public final class ExecService {
                 CommandLine.of(wanted, guest.environment(), path -> commands.exists(guest, path));
         var task =
                 wanted.waitForWebsocket()
-                        ? webSocketTask(guest, first, command, wanted, withControl)
+                        ? webSocketTask(guest, first, command, wanted, client)
                         : nonInteractiveTask(guest, command, wanted.recordOutput());
         var operation = operations.start(task.in(guest.project()).about("instances", guest.url()));
         events.publish(LifecycleEvent.of("instance-exec", guest.url()).in(guest.project()));
@@ -99,13 +97,16 @@ public final class ExecService {
             OptionalLong first,
             ExecCommand command,
             InstanceExec wanted,
-            boolean withControl) {
+            Client client) {
         var session =
                 wanted.interactive()
                         ? ExecSession.interactive(secrets)
                         : ExecSession.piped(secrets);
-        if (withControl) {
+        if (client == Client.INCUS) {
             session.expectControl();
+        }
+        if (client != Client.OTHER) {
+            session.confirmOutput();
         }
         Stdio stdio =
                 wanted.interactive()
@@ -181,6 +182,17 @@ public final class ExecService {
         if (code == NOT_EXECUTABLE) {
             throw new ApiException(400, "Command not executable");
         }
+    }
+
+    /// The library of the client, which tells how it uses the channels.
+    public enum Client {
+        /// Reads the output while it waits for the operation, and connects the optional control
+        /// channel.
+        INCUS,
+        /// Reads the output while it waits for the operation.
+        LXD,
+        /// May read the output only after the operation has ended.
+        OTHER
     }
 
     /// Runs commands in the instances of this member's host.

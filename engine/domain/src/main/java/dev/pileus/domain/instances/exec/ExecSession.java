@@ -34,7 +34,10 @@ public final class ExecSession {
     /// expected to open one.
     private static final Duration CONTROL_GRACE = Duration.ofSeconds(5);
 
-    /// How long a client may take to read the remaining output after the command exits.
+    /// How long a client may take to read output that has been sent, for example in a pager.
+    private static final Duration READ_TIMEOUT = Duration.ofDays(1);
+
+    /// How long the remaining output may take to be sent after the command exits.
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(30);
 
     /// How long the command of a replaced session may take to exit.
@@ -43,6 +46,7 @@ public final class ExecSession {
     private final OperationChannels lines;
     private final Set<String> needed;
     private final Set<String> outputs;
+    private final OutputDelivery delivery;
     private final BooleanSupplier inputLost;
     private volatile Set<String> expected = Set.of();
     private final CompletableFuture<Execution> started = new CompletableFuture<>();
@@ -52,8 +56,10 @@ public final class ExecSession {
     private ExecSession(
             Map<String, Exchange> exchanges,
             Set<String> outputs,
+            OutputDelivery delivery,
             Supplier<String> secrets,
             BooleanSupplier inputLost) {
+        this.delivery = delivery;
         this.inputLost = inputLost;
         var talks = new HashMap<String, ChannelHandler>();
         exchanges.forEach(
@@ -73,11 +79,7 @@ public final class ExecSession {
     ///
     /// @param secrets generates an unguessable secret on each call
     public static ExecSession interactive(Supplier<String> secrets) {
-        return new ExecSession(
-                Map.of(INPUT, ExecStreams::terminal, CONTROL, ExecControl::obey),
-                Set.of(INPUT),
-                secrets,
-                () -> false);
+        return terminal(ExecControl::obey, secrets);
     }
 
     /// Creates a console session: a terminal session that also ends when the control channel
@@ -85,9 +87,16 @@ public final class ExecSession {
     ///
     /// @param secrets generates an unguessable secret on each call
     public static ExecSession looking(Supplier<String> secrets) {
+        return terminal(ExecSession::obeyToTheEnd, secrets);
+    }
+
+    private static ExecSession terminal(Exchange control, Supplier<String> secrets) {
+        var delivery = new OutputDelivery(1);
+        Exchange terminal = (line, execution) -> ExecStreams.terminal(line, execution, delivery);
         return new ExecSession(
-                Map.of(INPUT, ExecStreams::terminal, CONTROL, ExecSession::obeyToTheEnd),
+                Map.of(INPUT, terminal, CONTROL, control),
                 Set.of(INPUT),
+                delivery,
                 secrets,
                 () -> false);
     }
@@ -105,7 +114,8 @@ public final class ExecSession {
     ///
     /// @param secrets generates an unguessable secret on each call
     public static ExecSession piped(Supplier<String> secrets) {
-        var streams = new PipedStreams();
+        var delivery = new OutputDelivery(2);
+        var streams = new PipedStreams(delivery);
         return new ExecSession(
                 Map.of(
                         INPUT, streams::input,
@@ -113,6 +123,7 @@ public final class ExecSession {
                         ERRORS, streams::errors,
                         CONTROL, ExecControl::obey),
                 Set.of(OUTPUT, ERRORS),
+                delivery,
                 secrets,
                 streams::isInputLost);
     }
@@ -122,6 +133,12 @@ public final class ExecSession {
     /// last one.
     void expectControl() {
         expected = Set.of(CONTROL);
+    }
+
+    /// Ends the session only when the client has read all output, and fails it if the client is
+    /// gone before. The stock clients take a broken connection for the end of the output.
+    void confirmOutput() {
+        delivery.requireConfirmation();
     }
 
     /// Ends another session, and delays the command until that session's has exited. LXC refuses a
@@ -139,7 +156,7 @@ public final class ExecSession {
     ///
     /// @return its exit code
     /// @throws ApiException 400 if the client does not connect or read the output in time, or if
-    ///   the input is cut off
+    ///   the input or the output of a successful command is cut off
     public int run(Supplier<Execution> start) throws InterruptedException {
         try {
             if (!lines.awaitTaken(needed, CONNECTING)) {
@@ -155,8 +172,11 @@ public final class ExecSession {
                 if (inputLost.getAsBoolean()) {
                     throw new ApiException(400, "The input of the command was cut off");
                 }
-                if (!lines.awaitDone(outputs, DRAIN_TIMEOUT)) {
+                if (!delivery.awaitSent(DRAIN_TIMEOUT) || !lines.awaitDone(outputs, READ_TIMEOUT)) {
                     throw new ApiException(400, "The client does not read what the command wrote");
+                }
+                if (code == 0 && delivery.isUnconfirmed()) {
+                    throw new ApiException(400, "The output of the command was cut off");
                 }
                 return code;
             }

@@ -44,7 +44,8 @@ final class ExecStreams {
     }
 
     /// Copies a terminal's input and output concurrently.
-    static void terminal(OperationChannel line, Execution execution) throws InterruptedException {
+    static void terminal(OperationChannel line, Execution execution, OutputDelivery delivery)
+            throws InterruptedException {
         var hungUp = new CountDownLatch(1);
         line.onClose(hungUp::countDown);
         var keyboard =
@@ -59,7 +60,7 @@ final class ExecStreams {
                             }
                         });
         try {
-            carry(line, execution, execution::carryOutput);
+            carry(line, execution, execution::carryOutput, delivery);
             // Waits for the client to disconnect, with a timeout because some clients never do.
             hungUp.await(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } finally {
@@ -68,17 +69,26 @@ final class ExecStreams {
     }
 
     /// Sends one output stream to the client, and ends the command if the client disconnects.
-    static void carry(OperationChannel line, Execution execution, Carrying carrying)
+    static void carry(
+            OperationChannel line, Execution execution, Carrying carrying, OutputDelivery delivery)
             throws InterruptedException {
         var pulse = Thread.ofVirtual().name("pulse").start(() -> ping(line));
         try {
-            carrying.carry(line::send);
+            try {
+                carrying.carry(line::send);
+            } finally {
+                pulse.interrupt();
+                delivery.sent();
+            }
+            // Lets no ping follow that of the confirmation, since a client may answer only the
+            // last.
+            pulse.join();
+            // Confirms before the end marker, after which clients read nothing more.
+            delivery.confirm(line);
             line.sendEnd();
         } catch (InterruptedException gone) {
             execution.end();
             throw gone;
-        } finally {
-            pulse.interrupt();
         }
     }
 

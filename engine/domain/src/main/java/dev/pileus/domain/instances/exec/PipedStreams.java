@@ -8,7 +8,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// Thread-safe.
 final class PipedStreams {
     private final AtomicInteger openOutputs = new AtomicInteger(2);
+    private final OutputDelivery delivery;
     private volatile boolean inputLost;
+
+    PipedStreams(OutputDelivery delivery) {
+        this.delivery = delivery;
+    }
 
     /// Copies incoming messages to the command's stdin.
     void input(OperationChannel line, Execution execution) throws InterruptedException {
@@ -43,7 +48,8 @@ final class PipedStreams {
                 sink -> {
                     stream.carry(sink);
                     openOutputs.decrementAndGet();
-                });
+                },
+                delivery);
     }
 
     boolean isInputLost() {

@@ -10,6 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(30)
 class ExecSessionTest {
@@ -60,6 +62,34 @@ class ExecSessionTest {
 
         assertThatThrownBy(code::join).hasMessageContaining("input of the command was cut off");
         assertThat(execution.orders).contains("end");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void succeedsOnlyOnceTheOutputIsRead(boolean breaks) {
+        var session = ExecSession.piped(this::secret);
+        session.confirmOutput();
+        var code = run(session);
+        var output = new TestLine();
+        var errors = new TestLine();
+        errors.read.countDown();
+        connect(session, "0", new TestLine().say("x").sayEnd());
+        connect(session, "1", output);
+        connect(session, "2", errors);
+        await().until(() -> output.heard.contains("read x"));
+        assertThat(code).failsWithin(Duration.ofMillis(200));
+
+        if (breaks) {
+            output.hangUp();
+        }
+        output.read.countDown();
+
+        if (breaks) {
+            assertThatThrownBy(code::join)
+                    .hasMessageContaining("output of the command was cut off");
+        } else {
+            assertThat(code.join()).isZero();
+        }
     }
 
     @Test

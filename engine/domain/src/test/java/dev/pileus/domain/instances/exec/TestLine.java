@@ -7,12 +7,14 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /// A client's end of a line.
 final class TestLine implements OperationChannel {
     final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+    final CountDownLatch read = new CountDownLatch(1);
     private final BlockingQueue<Message> said = new LinkedBlockingQueue<>();
     private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
     private volatile boolean cutOff;
@@ -57,6 +59,14 @@ final class TestLine implements OperationChannel {
     public void sendEnd() {
         heard.add("");
         hangUp();
+    }
+
+    @Override
+    public void awaitRead() throws InterruptedException {
+        read.await();
+        if (!isOpen()) {
+            throw new InterruptedException("the client is gone");
+        }
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.pileus.api.InstanceExec;
 import dev.pileus.api.InstanceExec.InstanceConsole;
 import dev.pileus.domain.instances.console.ConsoleService;
 import dev.pileus.domain.instances.exec.ExecService;
+import dev.pileus.domain.instances.exec.ExecService.Client;
 import dev.pileus.domain.instances.logs.LogsService;
 import dev.pileus.domain.instances.power.HostedInstance;
 import dev.pileus.server.http.Access;
@@ -47,8 +48,7 @@ public final class ExecRoutes implements Routes {
 
     private ApiResponse exec(Request request, HostedInstance guest) {
         return ApiResponse.accepted(
-                commands.start(
-                        guest, request.document(InstanceExec.class), connectsControl(request)));
+                commands.start(guest, request.document(InstanceExec.class), client(request)));
     }
 
     private ApiResponse open(Request request, HostedInstance guest) {
@@ -67,9 +67,14 @@ public final class ExecRoutes implements Routes {
         return ApiResponse.done();
     }
 
-    /// Returns whether the client will connect the exec operation's control websocket. Clients
-    /// built on the Incus library do, and are recognized by their `User-Agent`.
-    private static boolean connectsControl(Request request) {
-        return request.header("User-Agent").toLowerCase(Locale.ROOT).contains("incus");
+    /// Recognizes the libraries of Incus and LXD by their `User-Agent`.
+    private static Client client(Request request) {
+        var agent = request.header("User-Agent").toLowerCase(Locale.ROOT);
+        if (agent.contains("incus")) {
+            return Client.INCUS;
+        }
+        return agent.startsWith("lxd ") || agent.startsWith("terraform-provider-lxd")
+                ? Client.LXD
+                : Client.OTHER;
     }
 }
