@@ -1,8 +1,10 @@
 package dev.pileus.desktop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
 
+import dev.pileus.api.TrustToken;
 import dev.pileus.model.store.Link;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.PileusCluster;
@@ -11,6 +13,8 @@ import dev.pileus.testkit.RealIncus;
 import dev.pileus.testkit.RealPileus;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -98,6 +102,9 @@ class FormationIT {
                     .isEqualTo(inner);
             assertThat(beside.clientAt("alone", "profile", "show", "default"))
                     .contains("pool: default");
+            var token = beside.clientAt("alone", "config", "trust", "add", "later", "-q");
+            assertThat(TrustToken.decode(token).expiresAt())
+                    .isCloseTo(Instant.now().plus(Duration.ofDays(1)), within(1, ChronoUnit.HOURS));
         } finally {
             beside.dismiss("alone");
         }

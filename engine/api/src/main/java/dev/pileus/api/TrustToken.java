@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 
 /// A trust token: the addresses, certificate fingerprint and secret with which a client adds itself
 /// to a server's trust store (contract 7.2).
@@ -23,6 +24,12 @@ public record TrustToken(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String type) {
     /// The expiry of a token that does not expire: Go's zero time.
     public static final Instant NEVER = Instant.parse("0001-01-01T00:00:00Z");
+
+    /// The server key for the lifetime of new tokens.
+    public static final String EXPIRY_KEY = "core.remote_token_expiry";
+
+    /// The lifetime of tokens in the engine, and in every cluster that Pileus forms.
+    public static final String DEFAULT_EXPIRY = "1d";
 
     public TrustToken {
         clientName = Absent.text(clientName);
@@ -75,5 +82,14 @@ public record TrustToken(
     @Override
     public String toString() {
         return "TrustToken[" + clientName + ", " + addresses + "]";
+    }
+
+    /// Returns the configuration that makes a server's tokens expire; empty if the server lacks the
+    /// key, or has a value for it.
+    public static Map<String, String> missingExpiry(Server server) {
+        return server.has("remote_token_expiry")
+                        && server.config().getOrDefault(EXPIRY_KEY, "").isEmpty()
+                ? Map.of(EXPIRY_KEY, DEFAULT_EXPIRY)
+                : Map.of();
     }
 }

@@ -140,7 +140,7 @@ final class FormationWorkflow extends FormWorkflow {
                 .changing(
                         "formation-preseed",
                         () -> {
-                            var preseed = wanted().preseed();
+                            var preseed = wanted().preseed(present.server());
                             return Optional.of(
                                     CopyBox.savable(
                                             form.messages(), preseed, preseed, "cluster.yaml"));

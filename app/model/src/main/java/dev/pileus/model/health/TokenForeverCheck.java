@@ -3,14 +3,15 @@ package dev.pileus.model.health;
 import dev.pileus.api.TrustToken;
 import dev.pileus.client.CertificateCalls;
 import dev.pileus.model.request.AccessRequest;
+import dev.pileus.model.settings.SettingRisks;
 import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/// Finds open trust tokens without an expiry, which servers issue while `core.remote_token_expiry`
-/// is not set.
+/// Finds open trust tokens without an expiry, which Incus, older LXD and earlier releases of the
+/// engine issue while `core.remote_token_expiry` is not set.
 final class TokenForeverCheck implements HealthCheck {
     @Override
     public void run(CheckRun run) {
@@ -30,6 +31,8 @@ final class TokenForeverCheck implements HealthCheck {
                             byClient.computeIfAbsent(token.clientName(), _ -> new ArrayList<>())
                                     .add(operation.id()));
         }
+        var stillIssued = !new SettingRisks(run.image(), List.of()).tokens().isEmpty();
+        var advice = Phrase.of(stillIssued ? "health.token.advice" : "health.token.advice.earlier");
         byClient.forEach((client, operations) ->
                 run.found(
                         Severity.WARNING,
@@ -38,7 +41,7 @@ final class TokenForeverCheck implements HealthCheck {
                         Phrase.of("health.token", client, operations.size()),
                         Phrase.of("health.token.evidence"),
                         Remedy.propose(
-                                Phrase.of("health.token.advice"),
+                                advice,
                                 Phrase.of("health.token.revoke"),
                                 new AccessRequest.RevokeTrustToken(
                                         operations.getFirst(), client))));

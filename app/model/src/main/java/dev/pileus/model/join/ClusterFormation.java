@@ -2,6 +2,7 @@ package dev.pileus.model.join;
 
 import dev.pileus.api.Network.NewNetwork;
 import dev.pileus.api.Profile.ProfileUpdate;
+import dev.pileus.api.Server;
 import dev.pileus.api.StoragePool.NewStoragePool;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.ServerApi;
@@ -26,8 +27,10 @@ import java.util.function.Consumer;
 
 /// Bootstraps a cluster on a standalone server.
 ///
+/// @param server the standalone server
 /// @param presented receives the new cluster certificate as PEM
-public record ClusterFormation(NewCluster wanted, Consumer<String> presented) implements StepPlan {
+public record ClusterFormation(NewCluster wanted, Server server, Consumer<String> presented)
+        implements StepPlan {
     private static final String PROJECT = "default";
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
@@ -44,7 +47,11 @@ public record ClusterFormation(NewCluster wanted, Consumer<String> presented) im
     @Override
     public List<Step> steps() {
         var steps = new ArrayList<Step>();
-        steps.add(step(wanted.address(), "address", new Listen(wanted)));
+        steps.add(
+                step(
+                        wanted.address(),
+                        "address",
+                        new Listen(wanted.address(), wanted.config(server))));
         if (!wanted.pool().isEmpty()) {
             steps.add(step(NewCluster.POOL, "pool", new AddPool(wanted.pool())));
         }
@@ -63,18 +70,18 @@ public record ClusterFormation(NewCluster wanted, Consumer<String> presented) im
                 subject, Phrase.of("formation.step." + action), Phrase.verbatim(""), "", task);
     }
 
-    /// Sets the server's addresses. Registers the new address with the client first, since the
-    /// server may then listen only there.
-    private record Listen(NewCluster wanted) implements Task, Expecting {
+    /// Sets the server's keys. Registers the new address with the client first, since the server
+    /// may then listen only there.
+    private record Listen(String address, Map<String, String> config) implements Task, Expecting {
         @Override
         public void run(ServerApi server) {
-            server.members().expectAt(List.of(Endpoint.parse("https://" + wanted.address())));
-            wanted.config().forEach((key, value) -> server.server().set(Map.of(key, value)));
+            server.members().expectAt(List.of(Endpoint.parse("https://" + address)));
+            config.forEach((key, value) -> server.server().set(Map.of(key, value)));
         }
 
         @Override
         public List<Postcondition> postconditions() {
-            return List.of(StoredObjects.server().has(wanted.config()));
+            return List.of(StoredObjects.server().has(config));
         }
     }
 

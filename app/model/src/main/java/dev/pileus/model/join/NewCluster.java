@@ -1,5 +1,7 @@
 package dev.pileus.model.join;
 
+import dev.pileus.api.Server;
+import dev.pileus.api.TrustToken;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,13 +33,14 @@ public record NewCluster(
         return NAME.matcher(member).matches();
     }
 
-    /// Returns the server configuration keys that set the addresses.
-    public Map<String, String> config() {
+    /// Returns the server configuration keys that set the addresses, and let trust tokens expire.
+    public Map<String, String> config(Server server) {
         var config = new LinkedHashMap<String, String>();
         config.put("core.https_address", address);
         if (!clusterAddress.isEmpty()) {
             config.put("cluster.https_address", clusterAddress);
         }
+        config.putAll(TrustToken.missingExpiry(server));
         return config;
     }
 
@@ -54,9 +57,9 @@ public record NewCluster(
     }
 
     /// Returns these settings as YAML for `init --preseed`.
-    public String preseed() {
+    public String preseed(Server server) {
         var document = new LinkedHashMap<String, Object>();
-        document.put("config", config());
+        document.put("config", config(server));
         if (!pool.isEmpty()) {
             document.put("storage_pools", List.of(orderedMap("name", POOL, "driver", pool)));
         }

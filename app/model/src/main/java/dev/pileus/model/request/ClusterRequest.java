@@ -29,7 +29,7 @@ public sealed interface ClusterRequest extends ChangeRequest {
 
         @Override
         public ClusterFormation draft(ClusterImage image, PlanningContext context) {
-            return new ClusterFormation(wanted, context.certificateListener());
+            return new ClusterFormation(wanted, image.server(), context.certificateListener());
         }
     }
 

@@ -5,24 +5,35 @@ import static org.assertj.core.api.Assertions.entry;
 
 import dev.pileus.api.MemberConfigKey;
 import dev.pileus.api.Product;
+import dev.pileus.api.Server;
+import dev.pileus.model.plan.Scene;
+import dev.pileus.model.plan.Software;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /// The files for `init --preseed`.
 class NewClusterTest {
+    private static final Server SERVER =
+            Scene.of(Software.INCUS_NEWEST)
+                    .extension("remote_token_expiry")
+                    .standalone()
+                    .image()
+                    .server();
+
     @Test
     void aClusterWithEverything() {
         var wanted =
                 new NewCluster(
                         "m1", "10.0.0.1:8443", "10.1.0.1:8443", "dir", "default", "incusbr0");
 
-        assertThat(wanted.preseed())
+        assertThat(wanted.preseed(SERVER))
                 .isEqualTo(
                         """
                         config:
                           core.https_address: 10.0.0.1:8443
                           cluster.https_address: 10.1.0.1:8443
+                          core.remote_token_expiry: 1d
                         storage_pools:
                         - name: default
                           driver: dir
@@ -48,11 +59,12 @@ class NewClusterTest {
 
     @Test
     void aClusterWithNothingNew() {
-        assertThat(new NewCluster("m1", "10.0.0.1:8443", "", "", "", "").preseed())
+        assertThat(new NewCluster("m1", "10.0.0.1:8443", "", "", "", "").preseed(SERVER))
                 .isEqualTo(
                         """
                         config:
                           core.https_address: 10.0.0.1:8443
+                          core.remote_token_expiry: 1d
                         cluster:
                           server_name: m1
                           enabled: true

@@ -22,7 +22,7 @@ class ClusterRequestTest {
                                         new NewCluster("m1", "10.0.0.1:8443", "", "", "", "")),
                                 ALONE)
                         .steps(
-                                "10.0.0.1:8443 | listen on this address",
+                                "10.0.0.1:8443 | listen on this address, and let trust tokens expire",
                                 "m1 | become the first member")
                         .result(
                                 "m1 is the first member of a cluster. It takes three members to survive a failure."),
@@ -37,7 +37,7 @@ class ClusterRequestTest {
                                                 "br0")),
                                 ALONE)
                         .steps(
-                                "10.0.0.1:8443 | listen on this address",
+                                "10.0.0.1:8443 | listen on this address, and let trust tokens expire",
                                 "default | create the storage pool",
                                 "br0 | create the network",
                                 "default | add to this profile, for new instances",

@@ -22,6 +22,9 @@ class SettingRisksTest {
         assertThat(new SettingRisks(current, List.of()).tokens()).isEmpty();
         assertThat(TrustTokenPlan.validity(current))
                 .isEqualTo(Phrase.of("access.expiry.after", "15d"));
+        var engine = Scene.of(Software.INCUS_NEWEST, "m1").extension("pileus_token_expiry").image();
+        assertThat(TrustTokenPlan.validity(engine))
+                .isEqualTo(Phrase.of("access.expiry.after", "1d"));
     }
 
     @Test

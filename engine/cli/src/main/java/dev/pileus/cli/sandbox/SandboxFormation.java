@@ -3,6 +3,7 @@ package dev.pileus.cli.sandbox;
 import dev.pileus.api.ClusterGroup;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Operation;
+import dev.pileus.api.TrustToken;
 import dev.pileus.base.internal.Retry;
 import dev.pileus.cli.base.CommandException;
 import dev.pileus.cli.sandbox.SandboxFolder.SandboxMember;
@@ -73,7 +74,15 @@ final class SandboxFormation {
         progress.accept("Forming the cluster on " + first.name() + " ...");
         try (var client = open(first)) {
             var server = client.server().get("");
-            client.server().change(server, Map.of("core.https_address", first.address()), "");
+            client.server()
+                    .change(
+                            server,
+                            Map.of(
+                                    "core.https_address",
+                                    first.address(),
+                                    TrustToken.EXPIRY_KEY,
+                                    TrustToken.DEFAULT_EXPIRY),
+                            "");
             await(client, client.cluster().bootstrap(first.name()), first);
             prepare.accept(client);
         }

@@ -7,6 +7,7 @@ import dev.pileus.api.Network;
 import dev.pileus.api.Profile;
 import dev.pileus.api.Project;
 import dev.pileus.api.StorageVolume;
+import dev.pileus.api.TrustToken;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ClusterCalls;
@@ -82,6 +83,8 @@ public final class ApiDaemon implements DaemonSetup {
             if (!api.cluster().get().enabled()) {
                 var own = listenOn(address);
                 api.server().set(Map.of("cluster.https_address", own));
+                TrustToken.missingExpiry(api.server().get())
+                        .forEach((key, value) -> api.server().set(Map.of(key, value)));
                 await(api.cluster().bootstrap(name));
             }
         });

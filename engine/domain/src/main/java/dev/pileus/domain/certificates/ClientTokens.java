@@ -21,8 +21,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Issues and redeems client trust tokens (contract 7.2). A token is single-use and may expire;
-/// there is at most one per client name. Safe for use by many threads.
+/// Issues and redeems client trust tokens (contract 7.2). A token is single-use and expires; there
+/// is at most one per client name. Safe for use by many threads.
 final class ClientTokens {
     private static final String REQUEST = "request";
     private static final String SECRET = "secret";
@@ -75,7 +75,7 @@ final class ClientTokens {
         metadata.put("fingerprint", network.fingerprint().hex());
         metadata.put(SECRET, TokenSecrets.generate(random));
         metadata.put(REQUEST, request);
-        Expiry.after(time.instant(), settings.value("core.remote_token_expiry"))
+        Expiry.after(time.instant(), settings.value(TrustToken.EXPIRY_KEY))
                 .ifPresent(end -> metadata.put(EXPIRES_AT, end));
         return metadata;
     }

@@ -1,5 +1,6 @@
 package dev.pileus.domain.config;
 
+import dev.pileus.api.TrustToken;
 import dev.pileus.domain.options.ValueRule;
 import dev.pileus.domain.options.internal.UnsupportedKeys;
 import dev.pileus.scriptlet.PlacementScriptlet;
@@ -40,7 +41,7 @@ final class ServerConfigKeys {
         cluster("cluster.rebalance.cooldown", "6H", Rules.expiry());
         cluster("cluster.rebalance.interval", "0", Rules.integer());
         cluster("cluster.rebalance.threshold", "20", between(10, 100));
-        cluster("core.remote_token_expiry", "", Rules.expiry());
+        cluster(TrustToken.EXPIRY_KEY, TrustToken.DEFAULT_EXPIRY, Rules.expiry());
         secret(TRUST_PASSWORD);
         cluster("core.trust_ca_certificates", "false", Rules.bool());
         cluster("core.metrics_authentication", "true", Rules.bool());

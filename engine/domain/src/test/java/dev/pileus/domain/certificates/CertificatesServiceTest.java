@@ -245,6 +245,12 @@ class CertificatesServiceTest {
     }
 
     @Test
+    void tokensExpireAfterADayByDefault() {
+        assertThat(certificates.issueToken(token("ann")).text("expiresAt"))
+                .isEqualTo("2026-11-21T16:00:00Z");
+    }
+
+    @Test
     void tokensExpireWhenTheClusterSaysSo() {
         set("core.remote_token_expiry", "1H");
         var issued = certificates.issueToken(token("ann"));

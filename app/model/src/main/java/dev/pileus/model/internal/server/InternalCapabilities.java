@@ -2,6 +2,7 @@ package dev.pileus.model.internal.server;
 
 import dev.pileus.api.Product;
 import dev.pileus.api.Server;
+import dev.pileus.api.TrustToken;
 
 /// Answers the questions about a server that are not offered as API. New questions go here instead
 /// of into `Capabilities`. The product decides only where no API extension does.
@@ -170,6 +171,9 @@ public record InternalCapabilities(Server server) {
     /// Returns the lifetime of trust tokens while `core.remote_token_expiry` is unset; empty for
     /// none.
     public String defaultTrustTokenExpiry() {
+        if (server.has("pileus_token_expiry")) {
+            return TrustToken.DEFAULT_EXPIRY;
+        }
         return server.has("ovn_nic_acceleration_parent") ? "15d" : "";
     }
 
