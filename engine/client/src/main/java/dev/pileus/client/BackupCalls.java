@@ -109,7 +109,7 @@ public final class BackupCalls {
     /// failed export just ends early, which the reader must detect.
     public <T> T stream(ExportSource source, String compression, DownloadReader<T> reader)
             throws IOException {
-        var wanted = newBackup("", new ExportOptions(true, compression));
+        var wanted = newBackup("", new ExportOptions(true, compression), true);
         return new Transfer(calls.withMinimumTimeout(SILENCE), request(source, "POST").body(wanted))
                 .read(reader);
     }
@@ -122,7 +122,7 @@ public final class BackupCalls {
         var answer =
                 calls.send(
                         request(source, "POST")
-                                .body(newBackup(name, new ExportOptions(true, compression))));
+                                .body(newBackup(name, new ExportOptions(true, compression), true)));
         var operation = answer.as(Operation.class);
         try {
             awaitPacked(answer, operation, ExportProgress.NONE);
@@ -287,7 +287,7 @@ public final class BackupCalls {
             ExportSource source, ExportOptions options, Path partial, ExportProgress progress)
             throws IOException {
         var name = "export-" + UUID.randomUUID();
-        var answer = calls.send(request(source, "POST").body(newBackup(name, options)));
+        var answer = calls.send(request(source, "POST").body(newBackup(name, options, false)));
         var operation = answer.as(Operation.class);
         var packed = false;
         try {
@@ -306,9 +306,11 @@ public final class BackupCalls {
     }
 
     /// Asks for format 1 of the archive's description, which every server imports. Servers without
-    /// `backup_metadata_version` have no other, and ignore the field. No server may freeze an
-    /// instance for the export: the caller decides about pauses.
-    private ObjectNode newBackup(String name, ExportOptions options) {
+    /// `backup_metadata_version` have no other, and ignore the field.
+    ///
+    /// @param allowInconsistent true for backups and transfers, which decide about pauses
+    ///   themselves
+    private ObjectNode newBackup(String name, ExportOptions options, boolean allowInconsistent) {
         var alone = !options.withSnapshots();
         var expiry = time.instant().plus(EXPIRY);
         var wanted =
@@ -319,7 +321,7 @@ public final class BackupCalls {
                         alone,
                         alone,
                         false,
-                        true,
+                        allowInconsistent,
                         options.compression(),
                         null);
         return Json.mapper().<ObjectNode>valueToTree(wanted).put("version", 1);

@@ -253,6 +253,10 @@ public final class PoolVolume {
         driver.snapshot(name, snapshot);
     }
 
+    public boolean isAtomic() {
+        return driver.isAtomic(name);
+    }
+
     /// Renames a snapshot if it exists. A snapshot that has the new name is kept under another.
     public void moveSnapshot(String from, String to) {
         var present = snapshots();

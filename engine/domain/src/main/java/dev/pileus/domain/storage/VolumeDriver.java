@@ -74,9 +74,14 @@ public interface VolumeDriver {
     /// Unmounts and deletes a volume with its snapshots, if it exists.
     void delete(VolumeName volume);
 
-    /// Takes a snapshot, replacing one of that name. It is consistent while the volume is written
-    /// to only with [PoolFeature#COPY_ON_WRITE].
+    /// Takes a snapshot, replacing one of that name. It holds one moment of a volume in use only if
+    /// [#isAtomic].
     void snapshot(VolumeName volume, String name) throws InterruptedException;
+
+    /// Returns whether a snapshot or clone of a volume holds one moment while it is written to.
+    default boolean isAtomic(VolumeName volume) {
+        return features().contains(PoolFeature.COPY_ON_WRITE);
+    }
 
     /// Renames a snapshot atomically. Either name may be temporary.
     ///

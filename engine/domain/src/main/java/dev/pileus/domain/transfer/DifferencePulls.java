@@ -212,7 +212,9 @@ public final class DifferencePulls {
         }
         var clone = volume.temporary(VolumeName.Purpose.INCOMING, row);
         try {
-            clone.createFrom(volume, VolumeDriver.CURRENT, VolumeSettings.DEFAULT);
+            freezer.unlessAtomic(volume)
+                    .whileFrozen(() ->
+                            clone.createFrom(volume, VolumeDriver.CURRENT, VolumeSettings.DEFAULT));
             outgoing.send(clone, VolumeDriver.CURRENT, sink);
         } finally {
             clone.delete();

@@ -1,6 +1,5 @@
 package dev.pileus.domain.transfer;
 
-import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.PoolVolume;
 import dev.pileus.domain.storage.VolumeName.Purpose;
 
@@ -21,13 +20,14 @@ public interface Freezer {
         return true;
     }
 
-    /// Takes a snapshot that holds one moment. Only a copy-on-write pool needs no freeze for it.
+    /// Returns the freezer that a snapshot or clone of a volume needs.
+    default Freezer unlessAtomic(PoolVolume volume) {
+        return volume.isAtomic() ? NONE : this;
+    }
+
+    /// Takes a snapshot that holds one moment.
     default void snapshot(PoolVolume volume, String name) throws InterruptedException {
-        if (volume.has(PoolFeature.COPY_ON_WRITE)) {
-            volume.snapshot(name);
-        } else {
-            whileFrozen(() -> volume.snapshot(name));
-        }
+        unlessAtomic(volume).whileFrozen(() -> volume.snapshot(name));
     }
 
     /// Passes the name of a temporary snapshot to `reading`. Recovery deletes the snapshot if the

@@ -20,6 +20,7 @@ import dev.pileus.domain.storage.VolumeName;
 import dev.pileus.domain.transfer.DifferencePulls;
 import dev.pileus.domain.transfer.DifferencePulls.Origin;
 import dev.pileus.domain.transfer.DifferencePulls.Puller;
+import dev.pileus.domain.transfer.Freezer;
 import dev.pileus.domain.volumes.StoredVolume.StoredVolumeSnapshot;
 import java.util.List;
 import java.util.Optional;
@@ -114,19 +115,29 @@ public final class VolumeCopying {
                 samePool
                         && staged.has(PoolFeature.COPY_ON_WRITE)
                         && (volume.snapshots().isEmpty() || staged.hasSubvolumes());
-        // Pulls a volume in use unless it is cloned, since only a pull freezes its users.
+        // Pulls a volume in use unless it is cloned, since the source's member then freezes its
+        // writers.
         var inUse =
                 snapshot.isEmpty()
                         && !database.read(reader -> VolumeUses.instances(reader, source)).isEmpty();
         if ((inUse && !clones)
                 || (!samePool && staged.needsDifferences(!volume.snapshots().isEmpty()))) {
             pullDifferences(source, snapshot, volume, staged);
-        } else if (source.member() == here.id() && volume.snapshots().isEmpty()) {
+        } else {
+            var freezer =
+                    inUse ? places.freezer(source).unlessAtomic(places.of(source)) : Freezer.NONE;
+            freezer.whileFrozen(() -> copyWhole(source, snapshot, volume, staged));
+        }
+    }
+
+    private void copyWhole(
+            StoredVolume source, String snapshot, StoredVolume volume, PoolVolume staged)
+            throws InterruptedException {
+        if (source.member() == here.id() && volume.snapshots().isEmpty()) {
             var from =
                     sender.find(VolumeSender.Read.of(source, snapshot))
                             .orElseThrow(Volumes::unknown);
             staged.createFrom(from.volume(), from.snapshot(), places.settings(volume));
-
         } else {
             staged.create(places.settings(volume));
             for (var brought : volume.snapshots()) {

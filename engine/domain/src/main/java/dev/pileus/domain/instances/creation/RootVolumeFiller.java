@@ -16,7 +16,6 @@ import dev.pileus.domain.instances.StoredInstanceSnapshot;
 import dev.pileus.domain.instances.creation.ImageSource.BaseImage;
 import dev.pileus.domain.instances.power.InstanceRunner;
 import dev.pileus.domain.operations.Progress;
-import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.PoolVolume;
 import dev.pileus.domain.storage.VolumeName;
 import dev.pileus.domain.transfer.Freezer;
@@ -142,7 +141,7 @@ public final class RootVolumeFiller {
         var samePool = from.pool().equals(volumes.of(instance).pool());
         var clones =
                 samePool
-                        && from.has(PoolFeature.COPY_ON_WRITE)
+                        && from.isAtomic()
                         && (source.withoutSnapshots()
                                 || snapshots(original).isEmpty()
                                 || from.hasSubvolumes());

@@ -195,6 +195,17 @@ final class BtrfsVolumes extends DirVolumes {
         return true;
     }
 
+    /// Returns false for a volume with nested subvolumes, which are snapshotted one after another.
+    @Override
+    public boolean isAtomic(VolumeName volume) {
+        try (var subvolume = BtrfsDirectory.at(path(volume))) {
+            return subvolume.nested(subvolume.subvolume()).isEmpty();
+        } catch (IOException e) {
+            // Leaves the report of a missing volume to the snapshot.
+            return false;
+        }
+    }
+
     @Override
     public boolean hasSoftQuotas() {
         return true;

@@ -1,0 +1,95 @@
+package dev.pileus.server.instances;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.testkit.DataWorkload;
+import dev.pileus.testkit.DataWorkload.Moment;
+import dev.pileus.testkit.PileusCluster;
+import dev.pileus.testkit.RealContainers;
+import dev.pileus.testkit.RealPileus;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Exports, snapshots and copies of a busy database, by the stock client and without options.
+@RealPileus
+@RealContainers
+class BusyExportsIT {
+    /// Makes a reader take several of the writer's rounds to get from one of its files to the next.
+    private static final String BALLAST =
+            "for box in inbox0 inbox1; do head -c 12M /dev/urandom > srv/data/$box/ballast; done";
+
+    @TempDir Path folder;
+    private final PileusCluster cluster;
+
+    BusyExportsIT(PileusCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    @Test
+    void anExportOfAContainerHoldsOneMoment() {
+        var db = DataWorkload.of(cluster, "db").create("default", "m2");
+        db.shell(BALLAST);
+        db.startWriting();
+
+        incus("export db " + archive());
+
+        db.awaitWrite();
+        assertThat(pool("m2").resolve("containers").toFile().list()).containsExactly("db");
+        var tree = db.tree();
+        incus("delete --force db");
+        incus("import " + archive());
+        db.start();
+        // The archive holds no attached volume, so its counter is ahead.
+        db.exec("cp", "/srv/data/counter", "/mnt/volume/counter");
+        assertOneMoment(db, "export");
+        assertThat(db.tree()).isEqualTo(tree);
+    }
+
+    @Test
+    void snapshotsExportsAndCopiesOfAVolumeHoldOneMoment() {
+        var db = DataWorkload.of(cluster, "db").create("default", "m2");
+        db.shell(BALLAST + "; cp -a srv/data mnt/volume/data");
+        db.exec("mount", "--bind", "/mnt/volume/data", "/srv/data");
+        db.startWriting();
+
+        incus("storage volume snapshot create default db-data busy");
+        incus("storage volume export default db-data " + archive());
+        copyOnM2("db-data", "copied");
+
+        db.awaitWrite();
+        db.stopWriting();
+        copyOnM2("db-data/busy", "snapshot");
+        incus("storage volume import default %s exported --target m2".formatted(archive()));
+        for (var volume : List.of("snapshot", "exported", "copied")) {
+            incus("storage volume attach default %1$s db %1$s /mnt/%1$s".formatted(volume));
+            db.exec("mount", "--bind", "/mnt/" + volume, "/mnt/volume");
+            db.exec("mount", "--bind", "/mnt/volume/data", "/srv/data");
+            assertOneMoment(db, volume);
+        }
+    }
+
+    private void copyOnM2(String source, String name) {
+        incus(
+                "storage volume copy default/%s default/%s --target m2 --destination-target m2"
+                        .formatted(source, name));
+    }
+
+    private static void assertOneMoment(DataWorkload db, String origin) {
+        assertThat(db.integrity()).as(origin).isEqualTo("ok");
+        assertThat(db.moment()).as(origin).matches(Moment::isOne);
+    }
+
+    private Path archive() {
+        return folder.resolve("export.tar.gz");
+    }
+
+    private Path pool(String member) {
+        return cluster.member(member).stateDir().resolve("storage-pools/default");
+    }
+
+    private void incus(String line) {
+        cluster.incus(line.split(" ", -1));
+    }
+}
