@@ -227,13 +227,19 @@ class HealthChecksIT {
                 api,
                 "VOTERS_TOGETHER warning rack-a",
                 "CERT_EXPIRY warning ending",
-                "TOKEN_FOREVER warning guest",
                 "NO_TARGET error lonely",
                 "WOULD_STOP note tied",
                 "HEALING warning cluster",
                 "HALF_CREATED error pool:half",
                 "PRIVILEGED warning tied",
                 "METRICS_OPEN warning cluster");
+        if (cluster instanceof PileusCluster) {
+            await().atMost(NOTICED)
+                    .untilAsserted(() ->
+                            assertThat(check(api).passed()).contains(CheckCode.TOKEN_FOREVER));
+        } else {
+            awaitFindings(api, "TOKEN_FOREVER warning guest");
+        }
     }
 
     private static void findsTroubledMembers(RealCluster cluster, ServerApi api)

@@ -97,6 +97,8 @@ class CloudCommandsIT {
             runEverywhere("incus", two, List.of(a, hosts.host("srv-b")));
             runEverywhere("incus", three, hosts.servers());
 
+            assertThat(a.incus("config", "get", "core.remote_token_expiry").output())
+                    .isEqualTo("1d");
             assertThat(members(a)).containsExactly("srv-a ONLINE", "srv-b ONLINE", "srv-c ONLINE");
             assertThat(a.incus("cluster", "show", "srv-b").output())
                     .contains("failure_domain: rack2");
