@@ -14,6 +14,7 @@ import dev.pileus.cloud.session.ServiceHandshake.Answer;
 import dev.pileus.cloud.session.ServiceHandshake.Request;
 import dev.pileus.cloud.session.ServiceHandshake.Target;
 import dev.pileus.cloud.wire.CallDispatcher;
+import dev.pileus.cloud.wire.CallDispatcher.Call;
 import dev.pileus.cloud.wire.FrameChannel;
 import dev.pileus.cloud.wire.TlsAcceptor;
 import dev.pileus.cloud.wire.TlsConnection;
@@ -87,7 +88,8 @@ public final class MemberService implements AutoCloseable {
     /// Starts serving on the TLS port and the unix socket, and returns at once. The daemon need not
     /// be up yet.
     ///
-    /// @param daemon over its unix socket; it is asked about the certificate of each connection
+    /// @param daemon over its unix socket; it is asked about the certificate of each connection and
+    ///   call
     /// @param local this server; it is not closed
     /// @throws CloudException if the identity, the port or the socket cannot be used
     public static MemberService start(Settings settings, ServerApi daemon, CloudHost local) {
@@ -123,7 +125,8 @@ public final class MemberService implements AutoCloseable {
             return Optional.empty();
         }
         channel.write(Answer.ADMITTED);
-        return Optional.of(() -> serveThisMember(channel));
+        return Optional.of(
+                () -> serveThisMember(channel, () -> requireFullAccess(connection.peer())));
     }
 
     private Request greet(FrameChannel channel) throws IOException {
@@ -156,9 +159,23 @@ public final class MemberService implements AutoCloseable {
                 || (entry.type().equals("client") && !entry.restricted());
     }
 
-    private void serveThisMember(FrameChannel channel) {
-        CallDispatcher.Observer untilRemoved = call -> call.name().equals("CephSetup.remove");
-        if (new CallDispatcher(channel, local, PARTS, untilRemoved).serve()) {
+    /// Serves a connection until it ends, or Ceph has been removed.
+    ///
+    /// @param accessCheck runs before each call, since a certificate can be revoked meanwhile
+    private void serveThisMember(FrameChannel channel, Runnable accessCheck) {
+        var observer =
+                new CallDispatcher.Observer() {
+                    @Override
+                    public void started(Call call) {
+                        accessCheck.run();
+                    }
+
+                    @Override
+                    public boolean isLast(Call call) {
+                        return call.name().equals("CephSetup.remove");
+                    }
+                };
+        if (new CallDispatcher(channel, local, PARTS, observer).serve()) {
             close();
         }
     }
@@ -177,7 +194,7 @@ public final class MemberService implements AutoCloseable {
                     forward(channel, other.get());
                 } else {
                     channel.write(Answer.ADMITTED);
-                    serveThisMember(channel);
+                    serveThisMember(channel, () -> {});
                 }
             } catch (CloudException refusal) {
                 channel.write(Answer.refusing(refusal));

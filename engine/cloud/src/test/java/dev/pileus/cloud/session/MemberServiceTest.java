@@ -79,12 +79,15 @@ class MemberServiceTest {
     }
 
     @Test
-    void asksTheDaemonForEachConnectionAndFailsClosed() throws IOException {
+    void asksTheDaemonForEachConnectionAndCallAndFailsClosed() throws IOException {
         var member = start("a");
         member.daemon().trust(CLIENT, "client", false);
-        open(member);
+        var earlier = open(member);
 
         member.daemon().revokeAll();
+        assertThatThrownBy(() -> earlier.cephAdmin().purge("b"))
+                .hasMessageContaining("refuses the certificate");
+        assertThat(member.host().callNames()).isEmpty();
         assertThatThrownBy(() -> open(member)).hasMessageContaining("refuses the certificate");
 
         member.daemon().trust(CLIENT, "client", false);
