@@ -14,6 +14,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import tools.jackson.core.JacksonException;
 
 /// The partitions and signatures of a disk, read from the disk itself: what `lsblk` says of them
@@ -31,7 +32,20 @@ record DiskContent(List<Signature> signatures, List<Long> partitions) {
     private static final String LVM = "LVM2_member";
     private static final String ZFS = "zfs_member";
 
-    /// A file system, partition table or other signature that `wipefs` finds on a device.
+    /// The type that stands for data without a signature which looks random, as that of plain
+    /// dm-crypt and VeraCrypt does.
+    private static final String RANDOM = "random";
+
+    /// The bytes at the start of a disk that are tested for randomness. A file system inside an
+    /// encrypted disk may leave later ones unwritten.
+    private static final int SAMPLE = 1024;
+
+    /// The least number of different bytes in a random sample. It has 251 on average, with a
+    /// standard deviation of 2, and boot code has fewer than 200.
+    private static final int RANDOM_VARIETY = 230;
+
+    /// A file system, partition table or other signature that `wipefs` finds on a device, or
+    /// [#RANDOM].
     ///
     /// @param type as libblkid names it, such as `ext4` or `gpt`
     record Signature(String type, String uuid) {}
@@ -40,12 +54,15 @@ record DiskContent(List<Signature> signatures, List<Long> partitions) {
     ///
     /// @throws CloudException if any part of the disk cannot be probed
     static DiskContent read(BlockDevice disk, Programs programs, SystemFiles files) {
-        readEdges(disk, files);
+        var head = readEdges(disk, files);
         var signatures = new ArrayList<>(probe(disk.path(), programs));
         for (var partition : disk.partitions()) {
             if (files.exists(partition.path())) {
                 signatures.addAll(probe(partition.path(), programs));
             }
+        }
+        if (signatures.isEmpty() && looksRandom(head)) {
+            signatures.add(new Signature(RANDOM, ""));
         }
         return new DiskContent(
                 signatures.stream().distinct().toList(),
@@ -54,16 +71,25 @@ record DiskContent(List<Signature> signatures, List<Long> partitions) {
 
     /// Verifies that the first and last MiB of a disk are readable, since `wipefs` reports an
     /// unreadable disk as having no signatures.
-    private static void readEdges(BlockDevice disk, SystemFiles files) {
+    ///
+    /// @return the first MiB
+    private static byte[] readEdges(BlockDevice disk, SystemFiles files) {
         var buffer = new byte[(int) Math.min(EDGE, disk.size())];
         try (var device = new RandomAccessFile(files.path(disk.path()).toFile(), "r")) {
-            device.readFully(buffer);
             device.seek(disk.size() - buffer.length);
             device.readFully(buffer);
+            device.seek(0);
+            device.readFully(buffer);
+            return buffer;
         } catch (IOException e) {
             throw new CloudException(
                     Notice.error("host.device.failed", disk.path(), e.toString()), e);
         }
+    }
+
+    private static boolean looksRandom(byte[] head) {
+        var sample = IntStream.range(0, Math.min(SAMPLE, head.length)).map(index -> head[index]);
+        return sample.distinct().count() >= RANDOM_VARIETY;
     }
 
     private static List<Signature> probe(String path, Programs programs) {
@@ -141,6 +167,7 @@ record DiskContent(List<Signature> signatures, List<Long> partitions) {
                     case BLUESTORE -> Notice.warning("host.disk.bluestore");
                     case LVM -> Notice.warning("host.disk.lvm");
                     case ZFS -> Notice.warning("host.disk.zfs");
+                    case RANDOM -> Notice.warning("host.disk.random");
                     case "crypto_LUKS", "BitLocker" -> Notice.warning("host.disk.encrypted", types);
                     case "ext2", "ext3", "ext4", "xfs", "btrfs", "f2fs", "vfat", "exfat", "ntfs" ->
                             Notice.warning("host.disk.fileSystem", types);

@@ -23,6 +23,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -82,6 +83,38 @@ class LinuxHostIT {
             assertThat(disk(host, loop).state()).isEqualTo(State.CLAIMED);
         } finally {
             programs.output("losetup", "--detach", loop);
+        }
+    }
+
+    @Test
+    void keepsAnEncryptedDiskWithoutASignature(@TempDir Path root) throws IOException {
+        var ciphertext = new byte[4096];
+        new Random(1).nextBytes(ciphertext);
+        var image = Files.write(root.resolve("disk.img"), ciphertext).toString();
+        programs.output("truncate", "--size=2G", image);
+        var loop = programs.output("losetup", "--find", "--show", image).strip();
+        try {
+            var host = hostWith(loop, root);
+            host.begin(FakeMachine.spec("one"));
+            var found = disk(host, loop);
+
+            assertThat(found.state()).isEqualTo(State.HOLDS_DATA);
+            assertThat(found.reason().orElseThrow().text())
+                    .isEqualTo("Holds encrypted or random data.");
+            assertThatThrownBy(() -> host.claimDisk("one", DiskChoice.of(found, false)))
+                    .hasMessageContaining("holds data");
+            assertThat(head(loop)).isEqualTo(ciphertext);
+
+            host.claimDisk("one", DiskChoice.of(found, true));
+            assertThat(head(loop)).containsOnly(0);
+        } finally {
+            programs.output("losetup", "--detach", loop);
+        }
+    }
+
+    private static byte[] head(String device) throws IOException {
+        try (var stream = Files.newInputStream(Path.of(device))) {
+            return stream.readNBytes(4096);
         }
     }
 
