@@ -96,6 +96,11 @@ public final class Capabilities {
         return server.has("container_backup");
     }
 
+    /// Returns whether an export holds one moment of files that are being written to.
+    public boolean exportsOneMoment() {
+        return server.has("pileus_export_moment");
+    }
+
     /// Returns whether the server can send an export without storing it first.
     public boolean streamsExports() {
         return server.has("direct_backup");

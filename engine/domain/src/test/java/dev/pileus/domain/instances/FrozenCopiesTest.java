@@ -1,12 +1,14 @@
 package dev.pileus.domain.instances;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.domain.TestDatabase;
 import dev.pileus.domain.ThisMember;
 import dev.pileus.domain.storage.PlainFolders;
 import dev.pileus.domain.storage.PlainVolumes;
+import dev.pileus.domain.transfer.Freezer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -77,6 +79,38 @@ class FrozenCopiesTest {
         assertThat(copy("c2", false)).isEmpty();
 
         assertThat(server.containers.power("c1")).isEqualTo(PowerState.FROZEN);
+    }
+
+    @Test
+    void failsAReadingOfIdleFilesIfTheirWriterHasRun() {
+        var instance = server.instances.find("default", "c1");
+        assertThat(server.change(instance, "freeze", false)).isEmpty();
+        Freezer.Reading resumedBriefly =
+                () -> {
+                    assertThat(server.change(instance, "unfreeze", false)).isEmpty();
+                    assertThat(server.change(instance, "freeze", false)).isEmpty();
+                };
+
+        assertThatThrownBy(() -> server.freezer.of(instance).whileIdle(resumedBriefly))
+                .hasMessageContaining("has run while its files were read");
+    }
+
+    @Test
+    void recoveryResumesOnlyWhatADeadDaemonHasFrozen() throws InterruptedException {
+        var instance = server.instances.find("default", "c1");
+        var restarted = new InstanceFreezer(server.containers, server.volumes);
+
+        server.freezer
+                .of(instance)
+                .whileFrozen(() -> {
+                    server.freezer.recover(instance);
+                    whileCopied.add(server.containers.power("c1"));
+                    restarted.recover(instance);
+                    whileCopied.add(server.containers.power("c1"));
+                    server.containers.freeze("c1");
+                });
+
+        assertThat(whileCopied).containsExactly(PowerState.FROZEN, PowerState.RUNNING);
     }
 
     private String copy(String name, boolean allowInconsistent) {

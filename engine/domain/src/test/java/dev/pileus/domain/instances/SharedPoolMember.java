@@ -343,6 +343,10 @@ public final class SharedPoolMember {
         return server.containers.power(name).isUp();
     }
 
+    boolean isFrozen(String name) {
+        return server.containers.isFrozen(name);
+    }
+
     long starts(String name) {
         return server.containers.launches.stream()
                 .filter(launch -> launch.handle().equals(name))

@@ -22,6 +22,9 @@ public final class FakeSharedPool {
     /// Runs when a member aborts its fenced client, and may throw.
     public volatile Runnable whileAborting = () -> {};
 
+    /// Runs when a snapshot is taken, and may throw.
+    public volatile Runnable whileSnapshotting = () -> {};
+
     public volatile Optional<String> idmapObstacle = Optional.empty();
 
     private final Path folder;
@@ -101,6 +104,12 @@ public final class FakeSharedPool {
             unmount(volume);
             requireFree(volume);
             super.delete(volume);
+        }
+
+        @Override
+        public void snapshot(VolumeName volume, String name) throws InterruptedException {
+            whileSnapshotting.run();
+            super.snapshot(volume, name);
         }
 
         @Override

@@ -2,9 +2,12 @@ package dev.pileus.server.instances;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.testkit.Command;
 import dev.pileus.testkit.DataWorkload;
 import dev.pileus.testkit.DataWorkload.Moment;
+import dev.pileus.testkit.OwnCluster;
 import dev.pileus.testkit.PileusCluster;
+import dev.pileus.testkit.RealBtrfs;
 import dev.pileus.testkit.RealContainers;
 import dev.pileus.testkit.RealPileus;
 import java.nio.file.Path;
@@ -19,6 +22,13 @@ class BusyExportsIT {
     /// Makes a reader take several of the writer's rounds to get from one of its files to the next.
     private static final String BALLAST =
             "for box in inbox0 inbox1; do head -c 12M /dev/urandom > srv/data/$box/ballast; done";
+
+    /// Appends a byte to a file of the root and then to one of a subvolume, again and again.
+    private static final String START_COUNTING =
+            """
+            setsid sh -c 'while :; do echo >> /count; echo >> /nested/count; usleep 500; done' <&- >/dev/null 2>&1 &
+            until [ -s /nested/count ]; do usleep 1000; done
+            """;
 
     @TempDir Path folder;
     private final PileusCluster cluster;
@@ -67,6 +77,32 @@ class BusyExportsIT {
             db.exec("mount", "--bind", "/mnt/" + volume, "/mnt/volume");
             db.exec("mount", "--bind", "/mnt/volume/data", "/srv/data");
             assertOneMoment(db, volume);
+        }
+    }
+
+    @Test
+    @RealBtrfs
+    void nestedSubvolumesShowTheMomentOfTheirParent(@OwnCluster("m1") PileusCluster own) {
+        own.incus("storage", "create", "cow", "btrfs", "size=1GiB");
+        own.launch("c1", "m1", "-s", "cow");
+        var containers = own.member("m1").stateDir().resolve("storage-pools/cow/containers");
+        Command.of("btrfs", "subvolume", "create", containers + "/c1/rootfs/nested").output();
+        own.incus("exec", "c1", "--", "sh", "-c", START_COUNTING);
+
+        own.incus("export", "c1", archive().toString());
+        own.incus("snapshot", "create", "c1", "busy");
+        own.incus("copy", "c1", "copied");
+
+        own.incus("stop", "--force", "c1");
+        own.incus("import", archive().toString(), "exported");
+        own.incus("copy", "c1/busy", "snapshot");
+        for (var copy : List.of("exported", "snapshot", "copied")) {
+            var rootfs = containers.resolve(copy + "/rootfs");
+            var lead =
+                    rootfs.resolve("count").toFile().length()
+                            - rootfs.resolve("nested/count").toFile().length();
+            assertThat(rootfs.resolve("nested/count")).isNotEmptyFile();
+            assertThat(lead).as(copy).isBetween(0L, 1L);
         }
     }
 

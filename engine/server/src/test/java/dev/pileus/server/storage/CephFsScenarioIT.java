@@ -63,6 +63,7 @@ class CephFsScenarioIT extends StorageScenario {
                                 "-ec",
                                 "echo still >/data/alive; sync /data/alive; cat /data/alive"))
                 .isEqualTo("still");
+        snapshotsTheWritesOfTwoMembers(cluster);
 
         if (!CephHost.hasModule("ceph")) {
             cluster.launch(
@@ -86,6 +87,22 @@ class CephFsScenarioIT extends StorageScenario {
                     .hasMessageContaining("only instances with security.privileged=true");
             cluster.incus("delete", "--force", "c2");
         }
+    }
+
+    private static void snapshotsTheWritesOfTwoMembers(PileusCluster cluster) {
+        cluster.launch("far", "m3");
+        cluster.incus("storage", "volume", "attach", POOL, "v1", "far", "data", "/data");
+        cluster.incus("exec", "far", "--", "sh", "-c", "echo far >/data/far");
+
+        cluster.incus("storage", "volume", "snapshot", "create", POOL, "v1", "both");
+        cluster.incus("storage", "volume", "copy", POOL + "/v1", POOL + "/both", "--volume-only");
+
+        cluster.incus("storage", "volume", "attach", POOL, "both", "far", "copy", "/copy");
+        assertThat(cluster.incus("exec", "far", "--", "cat", "/copy/alive", "/copy/far"))
+                .isEqualTo("still\nfar");
+        assertThat(cluster.incus("list", "c1", "-f", "csv", "-c", "s")).isEqualTo("RUNNING");
+        cluster.incus("delete", "--force", "far");
+        cluster.incus("storage", "volume", "delete", POOL, "both");
     }
 
     @Override
