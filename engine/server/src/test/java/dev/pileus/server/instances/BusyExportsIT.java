@@ -52,7 +52,7 @@ class BusyExportsIT {
         incus("import " + archive());
         db.start();
         // The archive holds no attached volume, so its counter is ahead.
-        db.exec("cp", "/srv/data/counter", "/mnt/volume/counter");
+        db.shell("cp srv/data/counter mnt/volume/counter");
         assertOneMoment(db, "export");
         assertThat(db.tree()).isEqualTo(tree);
     }
@@ -61,7 +61,7 @@ class BusyExportsIT {
     void snapshotsExportsAndCopiesOfAVolumeHoldOneMoment() {
         var db = DataWorkload.of(cluster, "db").create("default", "m2");
         db.shell(BALLAST + "; cp -a srv/data mnt/volume/data");
-        db.exec("mount", "--bind", "/mnt/volume/data", "/srv/data");
+        db.exec("busybox", "mount", "--bind", "/mnt/volume/data", "/srv/data");
         db.startWriting();
 
         incus("storage volume snapshot create default db-data busy");
@@ -74,8 +74,8 @@ class BusyExportsIT {
         incus("storage volume import default %s exported --target m2".formatted(archive()));
         for (var volume : List.of("snapshot", "exported", "copied")) {
             incus("storage volume attach default %1$s db %1$s /mnt/%1$s".formatted(volume));
-            db.exec("mount", "--bind", "/mnt/" + volume, "/mnt/volume");
-            db.exec("mount", "--bind", "/mnt/volume/data", "/srv/data");
+            db.exec("busybox", "mount", "--bind", "/mnt/" + volume, "/mnt/volume");
+            db.exec("busybox", "mount", "--bind", "/mnt/volume/data", "/srv/data");
             assertOneMoment(db, volume);
         }
     }
