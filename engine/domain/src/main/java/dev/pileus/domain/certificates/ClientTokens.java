@@ -75,7 +75,7 @@ final class ClientTokens {
         metadata.put("fingerprint", network.fingerprint().hex());
         metadata.put(SECRET, TokenSecrets.generate(random));
         metadata.put(REQUEST, request);
-        Expiry.after(time.instant(), settings.value(TrustToken.EXPIRY_KEY))
+        Expiry.after(time.instant(), settings.value("core.remote_token_expiry"))
                 .ifPresent(end -> metadata.put(EXPIRES_AT, end));
         return metadata;
     }

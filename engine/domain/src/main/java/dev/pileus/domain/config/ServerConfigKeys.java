@@ -41,7 +41,7 @@ final class ServerConfigKeys {
         cluster("cluster.rebalance.cooldown", "6H", Rules.expiry());
         cluster("cluster.rebalance.interval", "0", Rules.integer());
         cluster("cluster.rebalance.threshold", "20", between(10, 100));
-        cluster(TrustToken.EXPIRY_KEY, TrustToken.DEFAULT_EXPIRY, Rules.expiry());
+        cluster("core.remote_token_expiry", TrustToken.DEFAULT_EXPIRY, Rules.expiry());
         secret(TRUST_PASSWORD);
         cluster("core.trust_ca_certificates", "false", Rules.bool());
         cluster("core.metrics_authentication", "true", Rules.bool());

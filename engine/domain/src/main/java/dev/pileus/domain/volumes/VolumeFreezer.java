@@ -1,5 +1,6 @@
 package dev.pileus.domain.volumes;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.ApiException;
 import dev.pileus.database.Database;
 import dev.pileus.domain.ThisMember;
@@ -140,6 +141,7 @@ public final class VolumeFreezer {
     ///
     /// @param members the members that have yet to freeze their writers, beginning with the
     ///   receiver; empty for the volume's holder, which then takes the snapshot
+    @JsonTypeName("VolumeFreezer.Snapshot")
     record Snapshot(long volume, String name, List<Long> members) implements Message.Command {
         Snapshot {
             members = List.copyOf(members);

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /// Relays messages in both directions between a client's WebSocket and one to another member.
@@ -86,7 +87,7 @@ final class SocketRelay implements SocketHandler {
             if (!back.ended.isDone()) {
                 throw e;
             }
-        } catch (ExecutionException e) {
+        } catch (ExecutionException | TimeoutException e) {
             throw new InterruptedException("the other member ends the websocket");
         } finally {
             ending.cancel(false);
@@ -94,7 +95,8 @@ final class SocketRelay implements SocketHandler {
         }
     }
 
-    private void pump(Socket near) throws InterruptedException, ExecutionException {
+    private void pump(Socket near)
+            throws InterruptedException, ExecutionException, TimeoutException {
         while (near.isOpen() && !back.ended.isDone()) {
             var message = near.receive(POLL_INTERVAL);
             if (message.isPresent()) {
@@ -103,7 +105,12 @@ final class SocketRelay implements SocketHandler {
                             case SocketMessage.Text(var text) -> far.sendText(text, true);
                             case SocketMessage.Binary(var bytes) -> far.sendBinary(bytes, true);
                         };
-                sent.get();
+                try {
+                    sent.get();
+                } catch (ExecutionException refused) {
+                    // The other member may have closed the websocket without reading its input.
+                    back.ended.get(GOODBYE, TimeUnit.SECONDS);
+                }
             } else if (near.isOpen()) {
                 near.ping();
             }
