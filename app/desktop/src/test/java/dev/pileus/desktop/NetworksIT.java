@@ -1,5 +1,6 @@
 package dev.pileus.desktop;
 
+import dev.pileus.testkit.ClusterOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -107,6 +108,28 @@ class NetworksIT {
             createsAndDeletes(window, "pileus-it0", () -> deleteLink("pileus-it0"), UNUSED);
         } finally {
             deleteLink("pileus-it0");
+        }
+    }
+
+    @Test
+    @RealIncus
+    void aBridgeOnALanServesNoAddressesThere() throws Exception {
+        addLink("eth79");
+        try (var incus = IncusCluster.start(ClusterOptions.size(1));
+                var window = open(incus)) {
+            begin(window, "lan79", "bridge");
+            window.type("#bridge-external_interfaces-m1", "eth79");
+            window.click("#wizard-next");
+            window.awaitSaid("ipv4.address=none ipv6.address=none");
+            window.click("#plan-run");
+            awaitNetwork(window, "lan79", "Created");
+
+            assertThat(Command.of("ip", "address", "show", "lan79", "scope", "global").output())
+                    .doesNotContain("inet");
+            window.dismissNotices();
+            delete(window, "lan79");
+        } finally {
+            deleteLink("eth79");
         }
     }
 

@@ -327,13 +327,14 @@ final class DefinitionWorkflow extends WizardWorkflow<DefinitionWorkflow.Page> {
     }
 
     private DefinitionRequest definition(String called, Map<String, Map<String, String>> members) {
+        var entered = grid.map(MemberGrid::values).orElse(Map.of());
         return new DefinitionRequest(
                 kind,
                 kind == Kind.POOL ? "" : project.get(),
                 called,
                 type.get(),
                 description.get().strip(),
-                common(),
+                new CreationForm(keys, type.get()).completed(common(), entered.values()),
                 members,
                 begun.isPresent(),
                 wiped(),

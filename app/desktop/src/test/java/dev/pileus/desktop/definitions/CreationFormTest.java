@@ -1,5 +1,6 @@
 package dev.pileus.desktop.definitions;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.ConfigKeys;
@@ -63,6 +64,17 @@ class CreationFormTest {
         var settings =
                 Map.of("ipv4.address", "10.20.0.1/24", "ipv4.dhcp.ranges", "10.20.0.5-10.20.1.9");
         assertThat(bridge.check(settings).map(Remark::tone)).contains(Tone.CAUTION);
+    }
+
+    @Test
+    void aBridgeOnALanGetsOnlyTheSubnetsThatWereAskedFor() {
+        var lan = Map.of("bridge.external_interfaces", "eth1");
+
+        assertThat(bridge.completed(Map.of("ipv4.address", "auto"), List.of(Map.of(), lan)))
+                .isEqualTo(Map.of("ipv4.address", "auto", "ipv6.address", "none"));
+        assertThat(bridge.completed(lan, List.of())).containsEntry("ipv4.address", "none");
+        assertThat(bridge.completed(Map.of("bridge.mode", "fan"), List.of(lan))).hasSize(1);
+        assertThat(bridge.completed(Map.of(), List.of(Map.of()))).isEmpty();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.pileus.model.internal.forms;
 
+import java.util.Collection;
+import java.util.stream.Stream;
 import dev.pileus.base.internal.Subnet;
 import dev.pileus.model.definitions.ConfigOptions.ConfigOption;
 import dev.pileus.model.definitions.DefinitionKeys;
@@ -54,6 +56,25 @@ public record CreationForm(DefinitionKeys keys, String type) {
         return key.usual().matches("[\\w.]+")
                 ? key.shown(key.usual())
                 : Phrase.of("forms.origin.default");
+    }
+
+    /// Returns the cluster-wide settings to send. A bridge with an external interface gets no subnet
+    /// that was not asked for, since its DHCP server would answer on that interface's LAN.
+    ///
+    /// @param members the settings of each member
+    public Map<String, String> completed(Map<String, String> common, Collection<Map<String, String>> members) {
+        boolean joinsLan =
+                Stream.concat(Stream.of(common), members.stream())
+                        .anyMatch(own -> !own.getOrDefault("bridge.external_interfaces", "").isBlank());
+        var settings = new TreeMap<>(common);
+        if (type.equals("bridge") && joinsLan && !"fan".equals(common.get("bridge.mode"))) {
+            for (var family : List.of("ipv4.", "ipv6.")) {
+                if (common.keySet().stream().noneMatch(key -> key.startsWith(family))) {
+                    settings.put(family + "address", "none");
+                }
+            }
+        }
+        return settings;
     }
 
     /// Returns the most serious fault of the cluster-wide settings. The tone `DANGER` means that
