@@ -70,7 +70,7 @@ class InterruptedChangesIT {
             stop("move", window, cluster, target);
 
             prepare("move", window, target);
-            var run = review(window);
+            var run = review(window, cluster);
             cluster.pause(target);
             window.click(run);
             window.awaitClickable("#cancel-work");
@@ -87,19 +87,21 @@ class InterruptedChangesIT {
         cluster.client("storage", "volume", "delete", "default", "books");
     }
 
-    /// Opens the plan of a move, which deletes the volume's backups, and returns the button that
-    /// runs it.
-    private static String review(LiveConsole window) {
-        window.awaitSaid("Its backups on the server will be deleted");
+    /// Returns the button that runs a move, after opening the plan that warns of rsync on Incus.
+    private static String review(LiveConsole window, RealCluster cluster) {
+        window.awaitSaid("It will be copied with its snapshots");
+        if (cluster instanceof PileusCluster) {
+            return "#wizard-next";
+        }
         window.click("#wizard-next");
-        window.awaitSaid("Data of the backups of 1 volume may be lost.");
+        window.awaitClickable("#plan-run");
         return "#plan-run";
     }
 
     private static void stop(String change, LiveConsole window, RealCluster cluster, String target)
             throws IOException {
         prepare(change, window, target);
-        var run = change.equals("move") ? review(window) : "#wizard-next";
+        var run = change.equals("move") ? review(window, cluster) : "#wizard-next";
         try (var _ = cluster.pause(target)) {
             window.click(run);
             assertThat(hindrances(window))

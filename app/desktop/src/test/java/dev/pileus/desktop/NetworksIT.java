@@ -1,11 +1,11 @@
 package dev.pileus.desktop;
 
-import dev.pileus.testkit.ClusterOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.store.Entity;
+import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.DefaultRun;
 import dev.pileus.testkit.Incus6Cluster;

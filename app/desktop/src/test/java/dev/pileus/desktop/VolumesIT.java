@@ -181,16 +181,24 @@ class VolumesIT {
         cluster.client("storage", "volume", "delete", "default", "disk");
     }
 
-    /// There is one of the same name at first.
+    /// At first the server stores a backup of it, and the target has one of the same name.
     private static void movesAVolume(LiveConsole window, RealCluster cluster) {
+        var backups = "/1.0/storage-pools/default/volumes/custom/data/backups";
+        cluster.client(
+                "query", "--wait", "-XPOST", "-d{\"name\":\"kept\"}", backups + "?target=m1");
         window.pick("#volume-data", "menu-volume-move");
         cluster.client("storage", "volume", "set", "default", "data", "user.note=newer");
         cluster.client("storage", "volume", "create", "default", "data", "--target", "m2");
         window.dismissNotices();
         window.click("#wizard-next");
-        window.awaitSaid("Any backups of default/data · m1 on the server are deleted");
-        window.click("#plan-run");
-        window.awaitNotice("“data” was not moved.");
+        if (!(cluster instanceof PileusCluster)) {
+            window.click("#plan-run");
+        }
+        window.awaitNotice("Backups stored on the server keep data from moving.");
+        assertThat(cluster.client("query", backups + "?target=m1")).contains("kept");
+        cluster.client("query", "--wait", "-XDELETE", backups + "/kept?target=m1");
+        window.tryTheRestAgain();
+        window.awaitNotice("already");
         cluster.client("storage", "volume", "delete", "default", "data", "--target", "m2");
         window.tryTheRestAgain();
         window.awaitNotice("Moved “data” to m2.");

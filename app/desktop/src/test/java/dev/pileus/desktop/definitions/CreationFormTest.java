@@ -1,6 +1,5 @@
 package dev.pileus.desktop.definitions;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.ConfigKeys;
@@ -13,6 +12,7 @@ import dev.pileus.model.internal.forms.CreationForm;
 import dev.pileus.model.internal.forms.FormKey;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

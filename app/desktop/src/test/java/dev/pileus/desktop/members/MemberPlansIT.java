@@ -116,14 +116,6 @@ class MemberPlansIT {
     }
 
     @Test
-    void aRemovalNamesTheBackupsOfAVolumeThatMoves() {
-        show(removal("node5", volume("data", "node5")));
-
-        assertThat(window.says("Any backups of default/data · node5 on the server are deleted"))
-                .isTrue();
-    }
-
-    @Test
     void anEvacuationThatCannotBegin() {
         window.open(evacuation("node6"), Language.ENGLISH, Theme.DARK);
         window.photograph("plan-obstacle-dark");

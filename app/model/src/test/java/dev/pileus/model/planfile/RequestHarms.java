@@ -31,8 +31,7 @@ final class RequestHarms {
             NONE iso-eject iso-upload member-add-to-group member-edit member-set-domain
             NONE resource-create resource-delete resource-edit restore schedule settings
             NONE settings-healing tags volume-attach volume-copy volume-create volume-detach
-            LOSS volume-move
-            NONE volume-resize volume-snapshot volume-transfer
+            NONE volume-move volume-resize volume-snapshot volume-transfer
             NONE warning-acknowledge warning-delete
             """;
 

@@ -124,11 +124,7 @@ class RequestWalkTest {
     @TestFactory
     Stream<DynamicTest> aLossNeedsConsent() {
         var runner = PlanRunner.withoutServer();
-        // Released programs move volumes without consent; the window asks because of the effect.
-        var losing =
-                samples.stream()
-                        .filter(sample -> !sample.name().equals("volume-move"))
-                        .filter(sample -> RequestHarms.of(sample.name()) == Harm.LOSS);
+        var losing = samples.stream().filter(sample -> RequestHarms.of(sample.name()) == Harm.LOSS);
         return DynamicTest.stream(
                 losing,
                 Sample::name,

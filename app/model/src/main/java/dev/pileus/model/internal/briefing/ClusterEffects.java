@@ -9,6 +9,7 @@ import dev.pileus.model.internal.effect.Affected;
 import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.effect.Effect.Kind;
 import dev.pileus.model.internal.join.check.ClusterChecks;
+import dev.pileus.model.internal.maintenance.RsyncLosses;
 import dev.pileus.model.internal.members.RemovalPlan;
 import dev.pileus.model.internal.microcloud.MicroCloud;
 import dev.pileus.model.internal.network.BlockedPorts;
@@ -39,9 +40,8 @@ final class ClusterEffects {
             effects.add(remains(member).because(Phrase.of("members.effect.storage")));
             for (var move : plan.volumes()) {
                 move.target()
-                        .map(target ->
-                                InstanceEffects.moved(move.pool(), move.volume(), target, image))
-                        .ifPresent(effects::addAll);
+                        .flatMap(_ -> RsyncLosses.ofVolume(image, move.pool(), move.volume()))
+                        .ifPresent(effects::add);
             }
             return effects;
         }

@@ -1,7 +1,6 @@
 package dev.pileus.model.internal.briefing;
 
 import dev.pileus.api.Instance;
-import dev.pileus.api.StorageVolume;
 import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.definitions.VolumeChange;
 import dev.pileus.model.instances.InstanceDeletion;
@@ -119,7 +118,7 @@ final class InstanceEffects {
                 var effect = Effect.of(Kind.DOWN, Affected.of(user), "effect.disrupted");
                 yield isUp(user, image) ? List.of(effect.certainIf(false)) : List.of();
             }
-            case MOVE -> moved(plan.pool(), plan.volume(), plan.target(), image);
+            case MOVE -> RsyncLosses.ofVolume(image, plan.pool(), plan.volume()).stream().toList();
             case CREATE, ATTACH, RESIZE, SNAPSHOT, COPY -> List.of();
         };
     }
@@ -153,18 +152,6 @@ final class InstanceEffects {
 
     private static boolean isUp(InstanceKey key, ClusterImage image) {
         return image.instance(key).filter(Instance::isUp).isPresent();
-    }
-
-    /// Returns the effects of moving a volume, whose stored backups the plan has not read.
-    static List<Effect> moved(
-            String pool, StorageVolume volume, String target, ClusterImage image) {
-        var subject = Affected.Type.VOLUME_BACKUPS.named(DataIdentity.of(pool, volume).title());
-        var backups =
-                Effect.of(Kind.DATA_LOST, subject, "definitions.effect.backups")
-                        .certainIf(false)
-                        .because(Phrase.of("definitions.effect.moves", target));
-        return Stream.concat(Stream.of(backups), RsyncLosses.ofVolume(image, pool, volume).stream())
-                .toList();
     }
 
     private static Effect reverted(Affected subject) {

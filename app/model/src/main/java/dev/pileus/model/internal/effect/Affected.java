@@ -29,10 +29,7 @@ public record Affected(Type type, String name) {
         MEMBER,
         DATABASE,
         /// A profile, a project, or another set of settings.
-        DEFINITION,
-        /// The backups that a server may hold of one volume. They are counted last, where "the
-        /// backups of" covers nothing else.
-        VOLUME_BACKUPS;
+        DEFINITION;
 
         public Affected named(String name) {
             return new Affected(this, name);

@@ -1,7 +1,5 @@
 package dev.pileus.model.internal.forms;
 
-import java.util.Collection;
-import java.util.stream.Stream;
 import dev.pileus.base.internal.Subnet;
 import dev.pileus.model.definitions.ConfigOptions.ConfigOption;
 import dev.pileus.model.definitions.DefinitionKeys;
@@ -12,11 +10,13 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// The fields of a new pool or network, which are the common keys of its configuration form.
 ///
@@ -58,14 +58,16 @@ public record CreationForm(DefinitionKeys keys, String type) {
                 : Phrase.of("forms.origin.default");
     }
 
-    /// Returns the cluster-wide settings to send. A bridge with an external interface gets no subnet
-    /// that was not asked for, since its DHCP server would answer on that interface's LAN.
+    /// Returns the cluster-wide settings to send. A bridge with an external interface gets no
+    /// subnet that was not asked for, since its DHCP server would answer on that interface's LAN.
     ///
     /// @param members the settings of each member
-    public Map<String, String> completed(Map<String, String> common, Collection<Map<String, String>> members) {
+    public Map<String, String> completed(
+            Map<String, String> common, Collection<Map<String, String>> members) {
         boolean joinsLan =
                 Stream.concat(Stream.of(common), members.stream())
-                        .anyMatch(own -> !own.getOrDefault("bridge.external_interfaces", "").isBlank());
+                        .anyMatch(own ->
+                                !own.getOrDefault("bridge.external_interfaces", "").isBlank());
         var settings = new TreeMap<>(common);
         if (type.equals("bridge") && joinsLan && !"fan".equals(common.get("bridge.mode"))) {
             for (var family : List.of("ipv4.", "ipv6.")) {

@@ -3,11 +3,15 @@ package dev.pileus.model.internal.steps;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
+import dev.pileus.client.internal.exports.ExportSource;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.internal.calls.Reads;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
 
 /// Copies and moves custom volumes within a step of a plan. Deletes an original or a copy only
 /// after the server has listed the other one with all snapshots.
@@ -46,12 +50,16 @@ public final class VolumeSteps {
     /// After any other failure the copy stays, since the original may be partly deleted.
     ///
     /// @throws ClientException if a request is refused and only the original remains
-    /// @throws FailedException if the copy fails or is cancelled, or both volumes remain
+    /// @throws FailedException if the server stores backups of the volume, which would be deleted
+    ///   with it, if the copy fails or is cancelled, or if both volumes remain
     public static void move(
             StepContext context, String pool, StorageVolume volume, String target, Duration limit) {
         var server = context.server();
         var original = new Stored(pool, volume);
         var copy = new Stored(pool, volume.on(target));
+        if (original.hasBackups(server)) {
+            throw new FailedException(Phrase.of("members.move.refused.BACKUPS", volume.name()));
+        }
         copy(context, pool, volume, pool, copy.volume(), limit);
         try {
             verify(server, copy, original, "plan.copyIncomplete");
@@ -101,6 +109,16 @@ public final class VolumeSteps {
             return server.volumes().list(volume.project(), pool).stream()
                     .filter(listed -> listed.name().equals(volume.name()))
                     .anyMatch(listed -> listed.location().equals(volume.location()));
+        }
+
+        /// A server that stores no backups lacks the list.
+        boolean hasBackups(ServerApi server) {
+            var source = new ExportSource(volume.project(), pool, volume.location(), volume.name());
+            var calls = server.collections().at(volume.location());
+            return !Reads.ifFound(() ->
+                            calls.list(source.path("backups"), volume.project(), JsonNode.class))
+                    .orElse(List.of())
+                    .isEmpty();
         }
 
         Set<String> snapshots(ServerApi server) {
