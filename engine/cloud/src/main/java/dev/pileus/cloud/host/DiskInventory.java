@@ -1,5 +1,6 @@
 package dev.pileus.cloud.host;
 
+import dev.pileus.base.internal.BlockDeviceWriters;
 import dev.pileus.cloud.CloudException;
 import dev.pileus.cloud.HostReport.Disk;
 import dev.pileus.cloud.HostReport.Disk.State;
@@ -132,14 +133,11 @@ final class DiskInventory {
                 : Optional.empty();
     }
 
-    /// Returns the names of the devices stacked on a disk, such as LVM volumes. Includes loop
-    /// devices backed by it, which neither the kernel nor `lsblk` counts as holders.
+    /// Returns the names of the devices stacked on a disk, such as LVM volumes, and of the writers
+    /// that neither the kernel nor `lsblk` counts as holders.
     private List<String> holders(BlockDevice disk) {
         var paths = disk.tree().map(BlockDevice::path).toList();
         var stacked = disk.tree().skip(1).filter(one -> !one.isPartition()).map(BlockDevice::name);
-        var loops =
-                files.names("/sys/block").stream()
-                        .filter(name -> paths.contains(WholeDisk.backingFile(name, files)));
-        return Stream.concat(stacked, loops).distinct().toList();
+        return Stream.concat(stacked, BlockDeviceWriters.of(files.root(), paths).stream()).distinct().toList();
     }
 }

@@ -45,7 +45,7 @@ record WholeDisk(BlockDevice device, String hardware, List<String> links) {
     }
 
     /// Returns the file behind a loop device; empty for other devices.
-    static String backingFile(String name, SystemFiles files) {
+    private static String backingFile(String name, SystemFiles files) {
         return files.text("/sys/block/" + name + "/loop/backing_file");
     }
 

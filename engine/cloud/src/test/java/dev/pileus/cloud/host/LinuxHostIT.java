@@ -1,5 +1,6 @@
 package dev.pileus.cloud.host;
 
+import dev.pileus.testkit.PartitionedDisk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -36,15 +37,9 @@ class LinuxHostIT {
 
     @Test
     void claimsALoopDeviceOnceAndOnlyAsItWasChosen(@TempDir Path root) throws IOException {
-        var image = root.resolve("disk.img").toString();
-        programs.output("truncate", "--size=2G", image);
-        programs.output("sgdisk", "--new=1:0:+64M", "--new=2:0:+64M", image);
-        var loop = programs.output("losetup", "--find", "--show", "--partscan", image).strip();
-        try {
-            // a kernel may lack the parsers of partition tables
-            programs.run("partx", "--add", loop);
-            var second = loop + "p2";
-            programs.output("mkfs.ext4", "-q", second);
+        try (var partitioned = PartitionedDisk.in(root.resolve("disk.img"))) {
+            var loop = partitioned.device();
+            var second = partitioned.partition(2);
             var host = hostWith(loop, root);
             host.begin(FakeMachine.spec("one"));
             var found = disk(host, loop);
@@ -56,15 +51,15 @@ class LinuxHostIT {
             assertThat(disk(host, loop)).isEqualTo(found);
 
             assertThat(ExclusiveOpen.isRefused(loop)).isFalse();
-            var point = Files.createDirectory(root.resolve("mnt")).toString();
-            var holder = mountPrivately(second, point);
-            try {
+            try (var _ = partitioned.mountPrivately()) {
                 assertThat(ExclusiveOpen.isRefused(loop)).isTrue();
                 assertThatThrownBy(() -> host.claimDisk("one", DiskChoice.of(found, true)))
                         .hasMessageContaining("is in use");
-            } finally {
-                holder.getOutputStream().close();
-                holder.onExit().join();
+            }
+            try (var _ = partitioned.openForWriting()) {
+                assertThat(disk(host, loop).reason().orElseThrow().text()).isEqualTo("In use by cat.");
+                assertThatThrownBy(() -> host.claimDisk("one", DiskChoice.of(found, true)))
+                        .hasMessageContaining("is in use");
             }
 
             programs.output("mkfs.ext4", "-qF", second);
@@ -74,15 +69,13 @@ class LinuxHostIT {
             var choice = DiskChoice.of(disk(host, loop), true);
             host.claimDisk("one", choice);
             assertThat(programs.output("wipefs", loop)).isEmpty();
-            var offset = String.valueOf(65 << 20);
+            var offset = String.valueOf(129 << 20);
             assertThat(programs.run("blkid", "-p", "--offset", offset, loop).output()).isEmpty();
 
             Files.writeString(Path.of(loop), "bluestore block device\n");
             host.claimDisk("one", choice);
             assertThat(programs.output("wipefs", loop)).contains("ceph_bluestore");
             assertThat(disk(host, loop).state()).isEqualTo(State.CLAIMED);
-        } finally {
-            programs.output("losetup", "--detach", loop);
         }
     }
 
@@ -161,18 +154,6 @@ class LinuxHostIT {
                             tuple("eth1", List.of(), Optional.of("host.nic.bridgePort")),
                             tuple("br0", List.of(), Optional.of("host.nic.down")));
         }
-    }
-
-    /// Mounts a device in a namespace of its own until the returned process's input is closed. A
-    /// mount on the host would stay busy in each namespace that another test creates meanwhile.
-    private static Process mountPrivately(String device, String point) throws IOException {
-        var script = "mount $0 $1; echo mounted; cat; umount $1";
-        var holder =
-                new ProcessBuilder("unshare", "--mount", "sh", "-ec", script, device, point)
-                        .redirectErrorStream(true)
-                        .start();
-        assertThat(holder.inputReader().readLine()).isEqualTo("mounted");
-        return holder;
     }
 
     private static Disk disk(HostSetup host, String path) {

@@ -1,5 +1,7 @@
 package dev.pileus.runtime.storage;
 
+import java.util.List;
+import dev.pileus.base.internal.BlockDeviceWriters;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Flags;
 import dev.pileus.domain.options.VolumeSizes;
@@ -17,6 +19,7 @@ import org.slf4j.LoggerFactory;
 public final class PoolDevice {
     private static final Logger LOG = LoggerFactory.getLogger(PoolDevice.class);
     private static final StorageTool WIPEFS = new StorageTool("wipefs", "util-linux");
+    private static final StorageTool LSBLK = new StorageTool("lsblk", "util-linux");
     private static final long GIB = 1L << 30;
     private static final int TYPE_MASK = 0xf000;
     private static final int BLOCK_DEVICE = 0x6000;
@@ -71,14 +74,16 @@ public final class PoolDevice {
         }
     }
 
-    /// Makes sure that a device holds no file system, partition table or other signature.
+    /// Makes sure that a device is unused, and holds no file system, partition table or other
+    /// signature.
     ///
     /// @param config the pool's keys; with `source.wipe` the signatures are erased
     /// @throws ApiException 400 if the device holds data and may not be wiped, 500 if it is in use
     public static void requireEmpty(Path device, Map<String, String> config) {
+        requireNoWriters(device);
         var found =
-                WIPEFS.run("--noheadings", "--output", "TYPE", "--", device.toString())
-                        .lines()
+                withPartitions(device).stream()
+                        .flatMap(part -> WIPEFS.run("--noheadings", "--output", "TYPE", "--", part).lines())
                         .map(String::strip)
                         .distinct()
                         .toList();
@@ -93,6 +98,23 @@ public final class PoolDevice {
         }
         // without --force, wipefs refuses a device that is mounted or otherwise claimed
         WIPEFS.run("--all", "--", device.toString());
+    }
+
+    /// Refuses a device that a virtual machine or another program writes to. The tools that format
+    /// it notice only a claim.
+    private static void requireNoWriters(Path device) {
+        var writers = BlockDeviceWriters.of(Path.of("/"), withPartitions(device));
+        if (!writers.isEmpty()) {
+            throw new ApiException(
+                    500, "Device %s is in use by %s".formatted(device, String.join(", ", writers)));
+        }
+    }
+
+    private static List<String> withPartitions(Path device) {
+        return LSBLK.run("--noheadings", "--raw", "--paths", "--output", "NAME", "--", device.toString())
+                .lines()
+                .filter(name -> isBlockDevice(Path.of(name)))
+                .toList();
     }
 
     /// Erases the signature that a deleted pool has left on its device, so that a new pool needs no

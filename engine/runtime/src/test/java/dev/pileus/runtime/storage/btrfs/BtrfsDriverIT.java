@@ -1,5 +1,6 @@
 package dev.pileus.runtime.storage.btrfs;
 
+import dev.pileus.testkit.PartitionedDisk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -136,6 +137,23 @@ class BtrfsDriverIT {
                 .hasMessageContaining("No device has");
         driver().delete("p", config);
         assertThat(signature(device)).isEqualTo("btrfs");
+    }
+
+    @Test
+    void wipesNoDeviceWhosePartitionIsInUse() throws IOException {
+        try (var disk = PartitionedDisk.in(host.resolve("disk.img"))) {
+            var table = disk.table();
+            var wiping = Map.of("source", disk.device(), "source.wipe", "true");
+            assertThatThrownBy(() -> driver().create("p", Map.of("source", disk.device())))
+                    .hasMessageContaining("ext4");
+            try (var _ = disk.mountPrivately()) {
+                assertThatThrownBy(() -> driver().create("p", wiping)).hasMessageContaining("busy");
+            }
+            try (var _ = disk.openForWriting()) {
+                assertThatThrownBy(() -> driver().create("p", wiping)).hasMessageContaining("is in use by cat");
+            }
+            assertThat(disk.table()).isEqualTo(table);
+        }
     }
 
     @Test
