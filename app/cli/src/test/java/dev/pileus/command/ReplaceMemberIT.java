@@ -3,6 +3,7 @@ package dev.pileus.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.pileus.testkit.Command;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.PileusCluster;
@@ -96,12 +97,17 @@ class ReplaceMemberIT {
                 .contains("never wiped");
         assertThat(site.plan(4, request + " --set pool:fast:source.recover=true"))
                 .contains("names no pool or network");
+        var found = stateFolders(cluster);
+        if (!(cluster instanceof PileusCluster)) {
+            leavesAForeignDiskAlone(site, request);
+        }
         assertThat(site.plan(0, request))
                 .contains(
                         "Data of 2 instances and 2 volumes will be lost",
                         "scratch comes back from nowhere",
                         "mail comes back from the backup",
                         "onbtrfs comes back from the old disk, pool fast");
+        assertThat(stateFolders(cluster)).isEqualTo(found);
         site.apply(0);
 
         drill.assertWhole();
@@ -115,6 +121,27 @@ class ReplaceMemberIT {
             site.client("storage volume delete default cache --target m3");
         }
         site.client("storage volume delete default spool --target m3");
+    }
+
+    /// A scan would mount the file system, and add the folders of a pool to it.
+    private static void leavesAForeignDiskAlone(JoinSite site, String request) {
+        var disk = site.disk("foreign");
+        Command.of("mkfs.btrfs", "-q", "-L", "photos", disk).output();
+        var start = Command.of("sh", "-c", "head -c 4M $0 | cksum", disk);
+        var before = start.output();
+
+        assertThat(site.plan(4, request + " --set pool:fast:source=" + disk))
+                .contains(disk + " is not recognised as the old pool fast");
+        assertThat(start.output()).isEqualTo(before);
+    }
+
+    private static String stateFolders(RealCluster cluster) {
+        return Command.of(
+                        "find",
+                        cluster.member("m3").stateDir().toString(),
+                        "-path",
+                        "*/storage-pools/*")
+                .output();
     }
 
     /// Kills the console at the request of each step, which is lost or else still reaches its
@@ -201,6 +228,14 @@ class ReplaceMemberIT {
             assertThat(site.clientAt("m3", "storage list -f csv")).isEmpty();
             site.plan(0, "replace m3 --server " + site.socket("m3"));
         } else {
+            if (cluster instanceof IncusCluster) {
+                var found = stateFolders(cluster);
+                assertThat(site.plan(4, request))
+                        .contains("without changing the host", "pool:fast:scan=true");
+                assertThat(stateFolders(cluster)).isEqualTo(found);
+                request +=
+                        " --set pool:default:scan=true --set pool:files:scan=true --set pool:fast:scan=true";
+            }
             assertThat(site.plan(0, request))
                     .contains("6 of 6 come back", "Not checked: whether the server reaches");
         }

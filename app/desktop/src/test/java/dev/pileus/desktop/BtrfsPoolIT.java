@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.model.store.Entity;
+import dev.pileus.testkit.Command;
 import dev.pileus.testkit.IncusCluster;
+import dev.pileus.testkit.PartitionedDisk;
 import dev.pileus.testkit.PeerMember;
 import dev.pileus.testkit.RealBtrfs;
 import dev.pileus.testkit.RealIncus;
@@ -40,56 +42,97 @@ class BtrfsPoolIT {
         }
     }
 
+    /// The console has a shell only on `m1`, whose socket it uses.
     @Test
-    void wipingIsShownAndHasToBeAcknowledged(IncusCluster incus) throws Exception {
-        try (var window =
-                LiveConsole.on(incus, settings, image -> !image.definitions().pools().isEmpty())) {
+    void wipesNoDiskWhoseUseItCannotSee(IncusCluster incus) throws Exception {
+        try (var disk = PartitionedDisk.in(settings.resolve("disk.img"));
+                var window = open(incus)) {
             window.run("pool.create");
             window.type("#definition-name", POOL.name());
             window.choose("#definition-type", "btrfs");
             window.click("#wizard-next");
-            window.type("#source-m1", "/dev/none");
+            window.type("#source-m1", disk.device());
             window.click("#source-wipe-m1");
             window.click("#grid-fill-down");
             assertThat(((CheckBox) window.node("#source-wipe-m3")).isSelected()).isTrue();
 
             window.click("#wizard-next");
-            window.awaitSaid("Erase everything on m1:/dev/none, m2:/dev/none, m3:/dev/none");
+            window.awaitSaid("m3:" + disk.device() + " is not erased");
             assertThat(window.node("#plan-run").isDisabled()).isTrue();
-            window.photograph("pool-wipe");
+            window.photograph("pool-wipe-unseen");
         }
     }
 
     @Test
-    void finishingAPoolAsksBeforeItErasesDisks(IncusCluster incus) throws Exception {
-        for (var member : incus.members()) {
+    void erasesADiskOnlyWhenItIsUnusedAndAcknowledged(IncusCluster incus) throws Exception {
+        try (var disk = PartitionedDisk.in(settings.resolve("disk.img"))) {
+            var name = "m1:" + disk.device();
+            var table = disk.table();
             incus.client(
                     "storage",
                     "create",
                     "wiped",
                     "btrfs",
-                    "source=/dev/none",
+                    "source=" + disk.device(),
                     "source.wipe=true",
-                    "--target",
-                    member.name());
-        }
-        try (var window =
-                LiveConsole.on(incus, settings, image -> !image.definitions().pools().isEmpty())) {
-            window.act("definition.finish", new Entity.StoragePool("wiped"));
-            window.click("#wizard-next");
-            window.awaitClickable("#source-m1");
-            window.click("#wizard-next");
+                    "--target=m1");
+            incus.client("storage", "create", "wiped", "btrfs", "size=200MiB", "--target=m2");
+            incus.client("storage", "create", "wiped", "btrfs", "size=200MiB", "--target=m3");
+            try (var window = open(incus)) {
+                try (var _ = disk.mountPrivately()) {
+                    reviewFinishing(window);
+                    window.awaitSaid(name + " is in use");
+                    assertThat(window.node("#plan-run").isDisabled()).isTrue();
+                    window.click("#plan-cancel");
+                }
 
-            window.awaitSaid("Erase everything on m1:/dev/none, m2:/dev/none, m3:/dev/none");
-            assertThat(window.node("#plan-run").isDisabled()).isTrue();
+                reviewFinishing(window);
+                window.awaitSaid("Erase everything on " + name);
+                window.awaitSaid(name + " holds ext4 “photos”");
+                assertThat(window.node("#plan-run").isDisabled()).isTrue();
+                window.photograph("pool-wipe");
+                window.click("#plan-acknowledgement");
+                try (var _ = disk.openForWriting()) {
+                    window.click("#plan-run");
+                    window.awaitSaid("It is used by cat");
+                }
+                assertThat(disk.table()).isEqualTo(table);
+
+                window.dismissNotices();
+                reviewFinishing(window);
+                window.click("#plan-acknowledgement");
+                window.click("#plan-run");
+                awaitCreated(window, "wiped");
+                assertThat(Command.of("wipefs", disk.device()).output()).contains("btrfs");
+            } finally {
+                incus.client("storage", "delete", "wiped");
+            }
         }
-        incus.client("storage", "delete", "wiped");
+    }
+
+    private LiveConsole open(IncusCluster incus) throws Exception {
+        return LiveConsole.on(incus, settings, image -> !image.definitions().pools().isEmpty());
+    }
+
+    private static void reviewFinishing(LiveConsole window) {
+        window.act("definition.finish", new Entity.StoragePool("wiped"));
+        window.click("#wizard-next");
+        window.awaitClickable("#source-m1");
+        window.click("#wizard-next");
+    }
+
+    private static void awaitCreated(LiveConsole window, String name) {
+        window.awaitImage(
+                "the pool",
+                TIMEOUT,
+                image ->
+                        image.definitions().pool(name).stream()
+                                .anyMatch(pool -> pool.status().equals("Created")));
     }
 
     @Test
     void eachMemberMakesAFileSystemOfItsSize(IncusCluster incus) throws Exception {
-        try (var window =
-                LiveConsole.on(incus, settings, image -> !image.definitions().pools().isEmpty())) {
+        try (var window = open(incus)) {
             window.click("#nav-storage");
             window.click("#table-add");
             window.type("#definition-name", POOL.name());
@@ -101,12 +144,7 @@ class BtrfsPoolIT {
             window.photograph("pool-btrfs-members");
             window.click("#wizard-next");
             window.click("#plan-run");
-            window.awaitImage(
-                    "the pool",
-                    TIMEOUT,
-                    image ->
-                            image.definitions().pool(POOL.name()).stream()
-                                    .anyMatch(pool -> pool.status().equals("Created")));
+            awaitCreated(window, POOL.name());
             assertThat(incus.members())
                     .extracting(PeerMember::stateDir)
                     .allSatisfy(folder ->

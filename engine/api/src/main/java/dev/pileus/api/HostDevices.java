@@ -46,7 +46,7 @@ public record HostDevices(Storage storage, Network network) {
         }
     }
 
-    public record Partition(String id) {}
+    public record Partition(String id, boolean mounted) {}
 
     public record Network(List<Card> cards) {
         public Network {

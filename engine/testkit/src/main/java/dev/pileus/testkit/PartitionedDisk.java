@@ -40,7 +40,8 @@ public record PartitionedDisk(String device) implements AutoCloseable {
     /// Mounts the second partition in a mount namespace of its own, as a snap does. A mount on the
     /// host would stay busy in each namespace that another test creates meanwhile.
     public Use mountPrivately() {
-        return use("unshare", "--mount", "sh", "-ec", "mount $0 /mnt; cat; umount /mnt", partition(2));
+        return use(
+                "unshare", "--mount", "sh", "-ec", "mount $0 /mnt; cat; umount /mnt", partition(2));
     }
 
     /// Lets the program `cat` hold the first partition open for writing without claiming it, as a

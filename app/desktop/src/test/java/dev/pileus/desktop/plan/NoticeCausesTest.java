@@ -8,6 +8,7 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.definitions.DefinitionDeletion;
 import dev.pileus.model.definitions.DefinitionPlan;
 import dev.pileus.model.definitions.DefinitionRequest;
+import dev.pileus.model.internal.definitions.DiskReview;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.request.ClusterRequest;
 import dev.pileus.model.request.PlanningContext;
@@ -87,7 +88,8 @@ class NoticeCausesTest {
         return DefinitionPlan.of(
                 DefinitionRequest.begun(DefinitionRequest.Kind.POOL, "", pool, driver),
                 ClusterImage.nothing(),
-                COMMANDS);
+                COMMANDS,
+                DiskReview.NONE);
     }
 
     private static PlannedChange revocation(String member) {

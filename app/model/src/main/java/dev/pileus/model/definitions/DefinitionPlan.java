@@ -10,7 +10,9 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.definitions.DefinitionRequest.Kind;
 import dev.pileus.model.definitions.DefinitionRequest.Presence;
+import dev.pileus.model.internal.definitions.DiskReview;
 import dev.pileus.model.internal.definitions.PoolErasures;
+import dev.pileus.model.internal.planning.Identifying;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.stored.Stored;
@@ -41,11 +43,15 @@ public record DefinitionPlan(
         List<String> missing,
         List<String> wrong,
         List<String> silent,
-        StockCommands commands)
-        implements StepPlan {
+        StockCommands commands,
+        DiskReview disks)
+        implements StepPlan, Identifying {
 
     public static DefinitionPlan of(
-            DefinitionRequest wanted, ClusterImage image, StockCommands commands) {
+            DefinitionRequest wanted,
+            ClusterImage image,
+            StockCommands commands,
+            DiskReview disks) {
         var presence = wanted.in(image);
         return new DefinitionPlan(
                 wanted,
@@ -65,7 +71,8 @@ public record DefinitionPlan(
                         .filter(MemberImage::isSilent)
                         .map(MemberImage::name)
                         .toList(),
-                commands);
+                commands,
+                disks);
     }
 
     @Override
@@ -141,6 +148,7 @@ public record DefinitionPlan(
                             new Create(
                                     wanted,
                                     common(),
+                                    disks,
                                     Stream.concat(presence.members().stream(), missing.stream())
                                             .sorted()
                                             .toList())));
@@ -197,22 +205,28 @@ public record DefinitionPlan(
         if (isBlocked()) {
             return List.of(Remark.danger("definitions.blocked", String.join(", ", silent)));
         }
-        boolean createsPool =
-                wanted.kind() == Kind.POOL && !presence.isCreated() && silent.isEmpty();
+        if (wanted.kind() != Kind.POOL || presence.isCreated() || !silent.isEmpty()) {
+            return List.of();
+        }
         var unread = wanted.unread().stream().filter(presence.members()::contains).toList();
-        return createsPool && !unread.isEmpty()
+        return !unread.isEmpty()
                 ? List.of(
                         new Remark(
                                 Tone.DANGER,
                                 Phrase.of("definitions.unread", Phrase.firstOf(unread, 4, ", ")),
                                 Phrase.of("definitions.unread.detail")))
-                : List.of();
+                : disks.obstacles();
+    }
+
+    @Override
+    public List<String> identities() {
+        return disks.identities();
     }
 
     @Override
     public List<Remark> cautions() {
         return silent.isEmpty() || isBlocked()
-                ? List.of()
+                ? disks.cautions()
                 : List.of(
                         new Remark(
                                 Tone.CAUTION,
@@ -295,7 +309,10 @@ public record DefinitionPlan(
     }
 
     private record Create(
-            DefinitionRequest wanted, Map<String, String> common, List<String> members)
+            DefinitionRequest wanted,
+            Map<String, String> common,
+            DiskReview disks,
+            List<String> members)
             implements CreationTask, Expecting {
         private static final int AT_ONCE = 8;
         private static final int NAMED = 10;
@@ -304,6 +321,7 @@ public record DefinitionPlan(
         public void run(ServerApi server) {
             if (wanted.kind() == Kind.POOL) {
                 refuseUnplannedErasures(server);
+                disks.confirm();
             }
             try {
                 wanted.create(server, common);
@@ -321,13 +339,14 @@ public record DefinitionPlan(
         /// Fails if the members' current settings erase a disk that the plan does not show. Another
         /// client may have changed them, and the cluster image does not hold them.
         private void refuseUnplannedErasures(ServerApi server) {
-            var disks = new ArrayList<>(PoolErasures.read(server, wanted.name(), members));
-            disks.removeAll(wanted.wiped());
-            disks.removeAll(PoolErasures.of(wanted.members()));
-            if (!disks.isEmpty()) {
+            var unplanned = new ArrayList<>(PoolErasures.read(server, wanted.name(), members));
+            unplanned.removeAll(wanted.wiped());
+            unplanned.removeAll(PoolErasures.of(wanted.members()));
+            if (!unplanned.isEmpty()) {
                 throw new FailedException(
                         Phrase.of(
-                                "definitions.wipes.unplanned", Phrase.firstOf(disks, NAMED, ", ")));
+                                "definitions.wipes.unplanned",
+                                Phrase.firstOf(unplanned, NAMED, ", ")));
             }
         }
 

@@ -138,6 +138,11 @@ public record DefinitionRequest(
                 network.locations());
     }
 
+    /// Returns whether it is a pool whose driver formats a disk that is given as its source.
+    public boolean mayFormatDisks() {
+        return kind == Kind.POOL && MemberValue.takesDisks(type);
+    }
+
     public Entity entity() {
         return kind == Kind.POOL ? new Entity.StoragePool(name) : new Entity.Network(project, name);
     }

@@ -23,7 +23,7 @@ public sealed interface DefinitionChange extends ChangeRequest {
 
         @Override
         public DefinitionPlan draft(ClusterImage image, PlanningContext context) {
-            return DefinitionPlan.of(wanted, image, context.commands(image));
+            return DefinitionPlan.of(wanted, image, context.commands(image), context.disks());
         }
 
         @Override

@@ -4,6 +4,7 @@ import dev.pileus.api.StorageVolume;
 import dev.pileus.model.certificates.CertificateChange;
 import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.SavedConnection;
+import dev.pileus.model.internal.definitions.DiskReview;
 import dev.pileus.model.members.CephRemovalPlan;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.store.ClusterImage;
@@ -22,13 +23,15 @@ import java.util.function.Consumer;
 /// @param certificateListener receives the certificate of a newly formed cluster as PEM
 /// @param certificateClient follows a replacement of the cluster certificate
 /// @param ceph the result of Ceph's check for the member that is to be removed
+/// @param disks what the disks of a new pool hold
 public record PlanningContext(
         String remote,
         Optional<Map<String, List<StorageVolume>>> volumes,
         Optional<ImageSources> imageSources,
         Consumer<String> certificateListener,
         Optional<CertificateChange.Client> certificateClient,
-        CephRemovalPlan ceph) {
+        CephRemovalPlan ceph,
+        DiskReview disks) {
     public PlanningContext {
         volumes = volumes.map(Map::copyOf);
     }
@@ -46,7 +49,8 @@ public record PlanningContext(
                 imageSources,
                 certificateListener,
                 certificateClient,
-                new CephRemovalPlan.None());
+                new CephRemovalPlan.None(),
+                DiskReview.NONE);
     }
 
     /// Returns a context without volumes, other clusters or a certificate listener.
@@ -69,7 +73,8 @@ public record PlanningContext(
                 imageSources,
                 certificateListener,
                 certificateClient,
-                ceph);
+                ceph,
+                disks);
     }
 
     public PlanningContext withImageSources(List<SavedConnection> clusters, Connector connector) {
@@ -79,22 +84,46 @@ public record PlanningContext(
                 Optional.of(new ImageSources(clusters, connector)),
                 certificateListener,
                 certificateClient,
-                ceph);
+                ceph,
+                disks);
     }
 
     public PlanningContext withCertificateListener(Consumer<String> listener) {
         return new PlanningContext(
-                remote, volumes, imageSources, listener, certificateClient, ceph);
+                remote, volumes, imageSources, listener, certificateClient, ceph, disks);
     }
 
     public PlanningContext withCertificateClient(CertificateChange.Client client) {
         return new PlanningContext(
-                remote, volumes, imageSources, certificateListener, Optional.of(client), ceph);
+                remote,
+                volumes,
+                imageSources,
+                certificateListener,
+                Optional.of(client),
+                ceph,
+                disks);
     }
 
     public PlanningContext withCeph(CephRemovalPlan answer) {
         return new PlanningContext(
-                remote, volumes, imageSources, certificateListener, certificateClient, answer);
+                remote,
+                volumes,
+                imageSources,
+                certificateListener,
+                certificateClient,
+                answer,
+                disks);
+    }
+
+    public PlanningContext withDisks(DiskReview review) {
+        return new PlanningContext(
+                remote,
+                volumes,
+                imageSources,
+                certificateListener,
+                certificateClient,
+                ceph,
+                review);
     }
 
     StockCommands commands(ClusterImage image) {

@@ -17,6 +17,7 @@ import dev.pileus.model.definitions.DefinitionPlan;
 import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.definitions.VolumeChange;
 import dev.pileus.model.instances.InstanceEdit;
+import dev.pileus.model.internal.definitions.DiskReview;
 import dev.pileus.model.internal.readback.FakeTimer;
 import dev.pileus.model.internal.readback.ResultReport;
 import dev.pileus.model.internal.readback.ResultReport.Verdict;
@@ -197,8 +198,13 @@ class StoredResultsTest implements PlannedChange.Progress {
                         said(
                                 Verdict.DIFFERS,
                                 new DefinitionPlan(
-                                        wanted, presence, List.of(), List.of(), List.of(),
-                                        COMMANDS)))
+                                        wanted,
+                                        presence,
+                                        List.of(),
+                                        List.of(),
+                                        List.of(),
+                                        COMMANDS,
+                                        DiskReview.NONE)))
                 .contains(
                         "fast · m2 has other values than planned: status is Pending (planned: Created).");
     }

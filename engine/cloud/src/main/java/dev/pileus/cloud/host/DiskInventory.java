@@ -138,6 +138,8 @@ final class DiskInventory {
     private List<String> holders(BlockDevice disk) {
         var paths = disk.tree().map(BlockDevice::path).toList();
         var stacked = disk.tree().skip(1).filter(one -> !one.isPartition()).map(BlockDevice::name);
-        return Stream.concat(stacked, BlockDeviceWriters.of(files.root(), paths).stream()).distinct().toList();
+        return Stream.concat(stacked, BlockDeviceWriters.of(files.root(), paths).stream())
+                .distinct()
+                .toList();
     }
 }

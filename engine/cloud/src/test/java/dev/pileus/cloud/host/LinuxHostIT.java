@@ -1,6 +1,5 @@
 package dev.pileus.cloud.host;
 
-import dev.pileus.testkit.PartitionedDisk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -15,6 +14,7 @@ import dev.pileus.cloud.Notice;
 import dev.pileus.cloud.os.InstalledPrograms;
 import dev.pileus.cloud.os.Programs;
 import dev.pileus.testkit.BareHosts;
+import dev.pileus.testkit.PartitionedDisk;
 import dev.pileus.testkit.RealHosts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,7 +57,8 @@ class LinuxHostIT {
                         .hasMessageContaining("is in use");
             }
             try (var _ = partitioned.openForWriting()) {
-                assertThat(disk(host, loop).reason().orElseThrow().text()).isEqualTo("In use by cat.");
+                assertThat(disk(host, loop).reason().orElseThrow().text())
+                        .isEqualTo("In use by cat.");
                 assertThatThrownBy(() -> host.claimDisk("one", DiskChoice.of(found, true)))
                         .hasMessageContaining("is in use");
             }

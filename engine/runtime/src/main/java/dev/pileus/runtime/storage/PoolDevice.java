@@ -1,15 +1,15 @@
 package dev.pileus.runtime.storage;
 
-import java.util.List;
-import dev.pileus.base.internal.BlockDeviceWriters;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Flags;
+import dev.pileus.base.internal.BlockDeviceWriters;
 import dev.pileus.domain.options.VolumeSizes;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.slf4j.Logger;
@@ -83,7 +83,8 @@ public final class PoolDevice {
         requireNoWriters(device);
         var found =
                 withPartitions(device).stream()
-                        .flatMap(part -> WIPEFS.run("--noheadings", "--output", "TYPE", "--", part).lines())
+                        .flatMap(part ->
+                                WIPEFS.run("--noheadings", "--output", "TYPE", "--", part).lines())
                         .map(String::strip)
                         .distinct()
                         .toList();
@@ -111,7 +112,14 @@ public final class PoolDevice {
     }
 
     private static List<String> withPartitions(Path device) {
-        return LSBLK.run("--noheadings", "--raw", "--paths", "--output", "NAME", "--", device.toString())
+        return LSBLK.run(
+                        "--noheadings",
+                        "--raw",
+                        "--paths",
+                        "--output",
+                        "NAME",
+                        "--",
+                        device.toString())
                 .lines()
                 .filter(name -> isBlockDevice(Path.of(name)))
                 .toList();

@@ -54,6 +54,7 @@ final class OwnKeyInputs {
         final BooleanProperty empty = new SimpleBooleanProperty();
 
         final BooleanProperty wipe = new SimpleBooleanProperty();
+        final BooleanProperty scan = new SimpleBooleanProperty();
 
         KeyField(MemberConfigKey key) {
             this.key = key;
@@ -61,12 +62,17 @@ final class OwnKeyInputs {
             // A tick holds only for the source that it was given for.
             text.addListener((_, _, _) -> {
                 wipe.set(false);
+                scan.set(false);
                 empty.set(false);
             });
         }
 
         String id() {
             return owner.id(key.name(), key.key());
+        }
+
+        String scanId() {
+            return owner.id(key.name(), KeyChoice.SCAN);
         }
 
         boolean isSource() {
@@ -96,7 +102,8 @@ final class OwnKeyInputs {
 
     List<ObservableValue<?>> typed() {
         var all = new ArrayList<ObservableValue<?>>(List.of(further));
-        fields.forEach(field -> all.addAll(List.of(field.text, field.empty, field.wipe)));
+        fields.forEach(
+                field -> all.addAll(List.of(field.text, field.empty, field.wipe, field.scan)));
         return all;
     }
 
@@ -112,6 +119,7 @@ final class OwnKeyInputs {
                         field.isSource()
                                 && rest.remove(field.owner.id(field.key.name(), WIPE), "true"));
             }
+            field.scan.set(field.isSource() && rest.remove(field.scanId(), "true"));
         }
         further.set(ConfigLines.write(rest));
     }
@@ -131,6 +139,9 @@ final class OwnKeyInputs {
             }
             if (field.wipe.get()) {
                 values.put(field.owner.id(field.key.name(), WIPE), "true");
+            }
+            if (field.scan.get()) {
+                values.put(field.scanId(), "true");
             }
         }
         return values;
@@ -158,6 +169,9 @@ final class OwnKeyInputs {
                             id + "-option",
                             () -> option(form.part(), id, field, replaces),
                             field.text);
+            if (field.scan.get() || (replaces && asksToScan(field, offers.review()))) {
+                form.tick(id + "-scan", Phrase.of("join.keys.scan"), field.scan);
+            }
         }
         form.section(Phrase.of("join.keys.further"))
                 .lines("join-further", further, 2)
@@ -184,6 +198,15 @@ final class OwnKeyInputs {
         } else {
             form.code(id, field.text, Phrase.of("join.settings.usual"));
         }
+    }
+
+    private boolean asksToScan(KeyField field, ServerReview review) {
+        return field.isSource()
+                && review.server().scansOnlyWithConsent()
+                && image.definitions()
+                        .pool(field.key.name())
+                        .filter(pool -> !image.capabilities().isShared(pool))
+                        .isPresent();
     }
 
     private boolean takesDisk(KeyField field) {

@@ -239,9 +239,7 @@ public record MembershipPlan(
     /// Includes what each erased disk holds, so that a disk which has been filled since is not
     /// erased.
     static List<String> identities(JoinIntent intent, ServerReview review) {
-        var disks =
-                erased(review).stream()
-                        .map(disk -> disk + " " + review.server().host().at(disk).format());
+        var disks = erased(review).stream().map(review.server().host()::identity);
         return Stream.concat(intent.origins().stream(), disks).toList();
     }
 

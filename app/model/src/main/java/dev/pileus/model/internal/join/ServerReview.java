@@ -1,6 +1,7 @@
 package dev.pileus.model.internal.join;
 
 import dev.pileus.api.HostDevices;
+import dev.pileus.api.StoragePool.NewStoragePool;
 import dev.pileus.client.HostAddress;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.connections.ClusterConnection;
@@ -14,14 +15,13 @@ import dev.pileus.model.internal.join.check.KeyChoice;
 import dev.pileus.model.internal.join.check.PoolChecks;
 import dev.pileus.model.internal.join.check.PoolSetup;
 import dev.pileus.model.internal.join.data.MemberRecords;
+import dev.pileus.model.internal.join.server.HostShell;
 import dev.pileus.model.internal.join.server.HostView;
 import dev.pileus.model.internal.join.server.OwnKeys;
 import dev.pileus.model.internal.join.server.OwnKeys.Owner;
 import dev.pileus.model.internal.join.server.RecoveryScan;
 import dev.pileus.model.internal.join.server.ServerSurvey;
 import dev.pileus.model.internal.planning.Sources;
-import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
-import dev.pileus.model.rolling.RollingRunner;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.MemberImage;
 import java.util.ArrayList;
@@ -52,7 +52,8 @@ public record ServerReview(
         return InterfaceChecks.offered(server);
     }
 
-    /// Asks the server, the members and their hosts. It makes no token and formats no disk.
+    /// Asks the server, the members and their hosts. It makes no token, and leaves the hosts as it
+    /// found them unless the user has allowed a scan.
     ///
     /// @param former the records whose data is looked for on the server's disks
     record Reader(
@@ -73,13 +74,8 @@ public record ServerReview(
             for (var pool : OwnKeys.pools(cluster)) {
                 paths.addAll(PoolSetup.paths(pool, given.effective().of(Owner.POOL, pool.name())));
             }
-            var host =
-                    view(
-                            opened,
-                            target.name(),
-                            opened.api().firstEndpoint().toString(),
-                            AddressChecks.peers(cluster),
-                            paths);
+            var shell = HostShell.ofServer(sources, opened, target.name());
+            var host = shell.view(AddressChecks.peers(cluster), paths);
             var keys =
                     host.directory()
                             .map(state -> given.withoutDefaultSources(cluster, state))
@@ -102,13 +98,25 @@ public record ServerReview(
                                     server,
                                     keys,
                                     former,
-                                    pool -> RecoveryScan.of(opened.api(), List.of(pool)))
+                                    pool -> scan(opened.api(), pool, shell, host))
                             .all();
             checks.addAll(keys.unknown());
             pools.forEach(pool -> checks.add(pool.check()));
             checks.addAll(new InterfaceChecks(cluster, server, keys).all());
             return new ServerReview(
                     server, keys, address.map(HostAddress::toString).orElse(""), pools, checks);
+        }
+
+        /// Scans a pool, and removes the mount point that the server makes for one that it lacks.
+        private static RecoveryScan scan(
+                ServerApi server, NewStoragePool pool, HostShell shell, HostView before) {
+            try {
+                return RecoveryScan.of(server, List.of(pool));
+            } finally {
+                if (!pool.equals(RecoveryScan.known(pool.name()))) {
+                    shell.removeScanFolder(before, PoolSetup.folder(pool.name()));
+                }
+            }
         }
 
         /// Returns the former member's keys. A shared pool has the same ones on all members.
@@ -159,38 +167,11 @@ public record ServerReview(
             if (own.isObstacle()) {
                 return List.of(own, checks.outbound());
             }
-            var url = cluster.member(contact()).map(member -> member.member().url()).orElse("");
+            var member = HostShell.ofMember(sources, cluster, contact());
             return List.of(
                     own,
                     checks.outbound(),
-                    checks.inbound(
-                            contact(),
-                            view(
-                                    sources.connection(),
-                                    contact(),
-                                    url,
-                                    List.of(checks.address()),
-                                    List.of())));
-        }
-
-        private HostView view(
-                ClusterConnection connection,
-                String name,
-                String url,
-                List<HostAddress> peers,
-                List<String> paths) {
-            var access =
-                    RollingRunner.hosts(
-                                    sources.connection(),
-                                    sources.book().directory(),
-                                    sources.clock())
-                            .settings();
-            return HostView.read(
-                    connection,
-                    new DatabaseMember(name, url, "", Optional.empty()),
-                    access,
-                    peers,
-                    paths);
+                    checks.inbound(contact(), member.view(List.of(checks.address()), List.of())));
         }
 
         private String contact() {

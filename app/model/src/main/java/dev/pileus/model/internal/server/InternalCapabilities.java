@@ -37,6 +37,16 @@ public record InternalCapabilities(Server server) {
         return server.product() != Product.PILEUS;
     }
 
+    /// Returns whether a scan for unknown volumes sets up its source as a pool, even if it is none.
+    public boolean scanChangesSource() {
+        return server.product() != Product.PILEUS;
+    }
+
+    /// Returns whether `source.wipe` overwrites a disk without opening it exclusively.
+    public boolean wipesDisksInUse() {
+        return server.product() != Product.PILEUS;
+    }
+
     /// Returns whether a recovered pool gets the source that its instances have recorded, instead
     /// of the requested one.
     public boolean recoversRecordedSource() {

@@ -2,7 +2,9 @@ package dev.pileus.model.internal.wiring;
 
 import dev.pileus.api.StoragePool;
 import dev.pileus.client.ClientException;
+import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.definitions.PoolVolumes;
+import dev.pileus.model.internal.join.check.NewPoolDisks;
 import dev.pileus.model.internal.maintenance.DisplacedInstances;
 import dev.pileus.model.internal.maintenance.ReplicaReadiness;
 import dev.pileus.model.internal.planning.Need;
@@ -71,6 +73,8 @@ final class Needs {
                                     .flatMap(key -> image.instance(key).stream()));
             case InstanceRequest.Move _ when Quorum.of(image).holds() ->
                     ReplicaReadiness.of(image.instancesOf(request.subject()).stream());
+            case DefinitionChange.Define(var wanted) when wanted.mayFormatDisks() ->
+                    List.of(new Disks(wanted));
             case ImageChange.Copy _, ClusterRequest.Form _ -> List.of(new Connections());
             case AccessRequest _,
                     ArchiveRequest _,
@@ -126,6 +130,14 @@ final class Needs {
                 LOG.warn("The volumes are not known, of which the plan warns", unknown);
                 return UnaryOperator.identity();
             }
+        }
+    }
+
+    private record Disks(DefinitionRequest wanted) implements Part {
+        @Override
+        public UnaryOperator<PlanningContext> read(Sources sources, ClusterImage image) {
+            var review = new NewPoolDisks(wanted, sources, image).read();
+            return context -> context.withDisks(review);
         }
     }
 

@@ -104,8 +104,15 @@ public final class JoinScene {
                                 false,
                                 false,
                                 false,
-                                List.of(new HostDevices.Partition("sda1"))),
-                        new HostDevices.Disk("sdb", 1, false, false, false, List.of()));
+                                List.of(new HostDevices.Partition("sda1", false))),
+                        new HostDevices.Disk("sdb", 1, false, false, false, List.of()),
+                        new HostDevices.Disk(
+                                "sdd",
+                                1,
+                                false,
+                                false,
+                                false,
+                                List.of(new HostDevices.Partition("sdd1", true))));
         return new ServerSurvey(
                 image,
                 Endpoint.parse("unix:/socket"),

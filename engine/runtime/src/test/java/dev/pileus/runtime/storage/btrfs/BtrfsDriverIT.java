@@ -1,6 +1,5 @@
 package dev.pileus.runtime.storage.btrfs;
 
-import dev.pileus.testkit.PartitionedDisk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -8,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.pileus.domain.storage.VolumeName;
 import dev.pileus.domain.storage.VolumeSettings;
 import dev.pileus.testkit.Command;
+import dev.pileus.testkit.PartitionedDisk;
 import dev.pileus.testkit.RealBtrfs;
 import dev.pileus.trust.files.DirectoryMounts;
 import java.io.IOException;
@@ -150,7 +150,8 @@ class BtrfsDriverIT {
                 assertThatThrownBy(() -> driver().create("p", wiping)).hasMessageContaining("busy");
             }
             try (var _ = disk.openForWriting()) {
-                assertThatThrownBy(() -> driver().create("p", wiping)).hasMessageContaining("is in use by cat");
+                assertThatThrownBy(() -> driver().create("p", wiping))
+                        .hasMessageContaining("is in use by cat");
             }
             assertThat(disk.table()).isEqualTo(table);
         }

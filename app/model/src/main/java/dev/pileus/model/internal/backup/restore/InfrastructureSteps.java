@@ -8,6 +8,7 @@ import dev.pileus.model.definitions.DefinitionPlan;
 import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.internal.backup.restore.RestoreDraft.Phase;
 import dev.pileus.model.internal.backup.store.BackupItem;
+import dev.pileus.model.internal.definitions.DiskReview;
 import dev.pileus.model.internal.planning.Footprint;
 import dev.pileus.model.internal.resource.BridgeSubnets;
 import dev.pileus.model.internal.rights.Right;
@@ -191,7 +192,7 @@ record InfrastructureSteps(
     }
 
     private void create(DefinitionRequest wanted, Phase phase, ApiObject object) {
-        var plan = DefinitionPlan.of(wanted, target.image(), commands);
+        var plan = DefinitionPlan.of(wanted, target.image(), commands, DiskReview.NONE);
         draft.touch(Footprint.of(Right.CREATE, wanted.entity()));
         if (!plan.silent().isEmpty()) {
             draft.add(

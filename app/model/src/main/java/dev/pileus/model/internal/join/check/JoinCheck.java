@@ -4,6 +4,8 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 
 /// The result of one comparison between a joining server and the cluster.
@@ -84,6 +86,19 @@ public record JoinCheck(Level level, Topic topic, Phrase finding, Phrase advice)
 
     public Remark remark() {
         return new Remark(level.tone(), finding, advice);
+    }
+
+    /// Returns the worst of some checks, with the findings of all warnings that are as bad.
+    static JoinCheck worst(List<JoinCheck> checks) {
+        var worst = Collections.min(checks, Comparator.comparing(JoinCheck::level));
+        var peers = checks.stream().filter(check -> check.level == worst.level).toList();
+        return peers.size() == 1 || worst.isObstacle()
+                ? worst
+                : new JoinCheck(
+                        worst.level,
+                        worst.topic,
+                        new Phrase.Joined(" ", peers.stream().map(JoinCheck::finding).toList()),
+                        worst.advice);
     }
 
     /// Lists the first few names, and counts the rest.

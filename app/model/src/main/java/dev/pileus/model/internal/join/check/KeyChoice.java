@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.join.check;
 
+import dev.pileus.api.Flags;
 import dev.pileus.model.internal.join.check.JoinCheck.Topic;
 import dev.pileus.model.internal.join.server.OwnKeys;
 import dev.pileus.model.internal.join.server.OwnKeys.Owner;
@@ -12,6 +13,8 @@ import java.util.List;
 /// @param chosen those that the user has given
 /// @param effective those that apply: the chosen ones over the defaults
 public record KeyChoice(OwnKeys chosen, OwnKeys effective) {
+    /// The key with which the user allows the scan of a pool's source. No server receives it.
+    public static final String SCAN = "scan";
 
     /// Lays the user's settings over a former member's. Another source drops the pool's former
     /// keys, and a former source in the state directory becomes the default one, since that
@@ -53,10 +56,15 @@ public record KeyChoice(OwnKeys chosen, OwnKeys effective) {
         return new KeyChoice(chosen, new OwnKeys(values));
     }
 
+    boolean allowsScan(String pool) {
+        return Flags.isOn(chosen.of(Owner.POOL, pool).getOrDefault(SCAN, ""));
+    }
+
     /// Refuses the chosen settings that would have no effect, since a server ignores them.
     public List<JoinCheck> unknown() {
         return chosen.values().keySet().stream()
                 .filter(id -> !effective.values().containsKey(id))
+                .filter(id -> !id.matches("pool:.+:" + SCAN))
                 .sorted()
                 .map(id -> Topic.of("settings").obstacle("unknownKey", id))
                 .toList();

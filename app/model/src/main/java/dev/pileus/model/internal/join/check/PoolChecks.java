@@ -1,6 +1,5 @@
 package dev.pileus.model.internal.join.check;
 
-import dev.pileus.api.Flags;
 import dev.pileus.api.StoragePool;
 import dev.pileus.api.StoragePool.NewStoragePool;
 import dev.pileus.client.ClientException;
@@ -20,7 +19,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
 
 /// Decides how a server gets each pool of the cluster. A source that may hold a former member's
@@ -55,8 +53,7 @@ public record PoolChecks(
             return refused(pool, "driverMissing", pool.driver());
         }
         boolean shared = cluster.capabilities().isShared(pool);
-        if (Flags.isOn(own(pool).getOrDefault("source.wipe", ""))
-                && (shared || former.isPresent())) {
+        if (PoolSetup.wipes(own(pool)) && (shared || former.isPresent())) {
             return refused(pool, "noWipe", "");
         }
         var present = server.image().definitions().pool(pool.name());
@@ -143,7 +140,15 @@ public record PoolChecks(
                     ? refused(pool, "recoverByHand", source)
                     : created(pool);
         }
-        var unmountable = mountFailure(pool);
+        var scan = new SourceScan(server, pool, own(pool), scanner);
+        if (scan.meetsEmptyDataset()) {
+            return created(pool);
+        }
+        var harm = scan.obstacle(keys.allowsScan(pool.name()));
+        if (harm.isPresent()) {
+            return setup(pool, Way.PRESENT, harm.get());
+        }
+        var unmountable = scan.mountFailure();
         if (unmountable.isPresent()) {
             // Creating a `dir` pool can erase nothing.
             boolean mayHoldData = pool.driver().equals("dir") ? guarded : expectsData(pool);
@@ -151,35 +156,10 @@ public record PoolChecks(
                     ? refused(pool, "scanFailed", unmountable.get())
                     : created(pool);
         }
-        return adopted(pool, records);
+        return adopted(pool, scan.recoveryKeys(), records);
     }
 
-    /// Tries to mount a source under another name, since a failed scan leaves a folder that would
-    /// keep the pool from being created.
-    private Optional<String> mountFailure(StoragePool pool) {
-        var source = PoolSetup.source(own(pool));
-        boolean leavesFolder = capabilities().refusesLeftoverPoolFolders();
-        if (source.isEmpty() && leavesFolder) {
-            return Optional.empty();
-        }
-        try {
-            var _ =
-                    scanner.apply(
-                            new NewStoragePool(
-                                    leavesFolder ? "pileus-probe" : pool.name(),
-                                    pool.driver(),
-                                    "",
-                                    PoolSetup.definition(pool, recoveryKeys(pool)).config()));
-            return Optional.empty();
-        } catch (ClientException failure) {
-            return Optional.of(failure.reason())
-                    .filter(reason -> !leavesFolder || reason.contains("Failed mounting pool"))
-                    .map(reason -> reason.replace("pileus-probe", pool.name()));
-        }
-    }
-
-    private PoolSetup adopted(StoragePool pool, MemberRecords records) {
-        var own = recoveryKeys(pool);
+    private PoolSetup adopted(StoragePool pool, Map<String, String> own, MemberRecords records) {
         RecoveryScan scan;
         try {
             scan = scanner.apply(PoolSetup.definition(pool, own));
@@ -208,31 +188,13 @@ public record PoolChecks(
         return new PoolSetup(pool, own, Way.ADOPTED, scan, check);
     }
 
-    /// Adds the keys that a server derives only when it creates a pool.
-    private Map<String, String> recoveryKeys(StoragePool pool) {
-        var own = new TreeMap<>(own(pool));
-        var source = PoolSetup.source(own);
-        if (source.isEmpty()) {
-            server.host()
-                    .directory()
-                    .ifPresent(state ->
-                            own.put(OwnKeys.SOURCE, state + "/" + PoolSetup.place(pool, "")));
-        }
-        if (pool.driver().matches("zfs|lvm")) {
-            own.putIfAbsent(
-                    pool.driver().equals("zfs") ? "zfs.pool_name" : "lvm.vg_name",
-                    PoolSetup.place(pool, source).isEmpty() ? source : pool.name());
-        }
-        return own;
-    }
-
     private PoolSetup created(StoragePool pool) {
         var setup = setup(pool, Way.CREATED, new NewPoolCheck(server, pool, own(pool)).result());
         return setup.check().isObstacle() ? setup : leftover(pool).orElse(setup);
     }
 
     private Optional<PoolSetup> leftover(StoragePool pool) {
-        var content = server.host().at(PoolSetup.folder(pool)).content();
+        var content = server.host().at(PoolSetup.folder(pool.name())).content();
         boolean lacksOldDisk =
                 expectsData(pool)
                         && !cluster.capabilities().isShared(pool)
@@ -242,7 +204,7 @@ public record PoolChecks(
                 .directory()
                 .filter(_ ->
                         capabilities().refusesLeftoverPoolFolders() && content != Content.ABSENT)
-                .map(state -> refused(pool, key, state + "/" + PoolSetup.folder(pool)));
+                .map(state -> refused(pool, key, state + "/" + PoolSetup.folder(pool.name())));
     }
 
     private boolean expectsData(StoragePool pool) {

@@ -1,9 +1,11 @@
 package dev.pileus.model.internal.join.check;
 
+import dev.pileus.api.Flags;
 import dev.pileus.api.StoragePool;
 import dev.pileus.api.StoragePool.NewStoragePool;
 import dev.pileus.model.definitions.MemberValue;
 import dev.pileus.model.internal.join.check.JoinCheck.Topic;
+import dev.pileus.model.internal.join.server.HostView;
 import dev.pileus.model.internal.join.server.OwnKeys;
 import dev.pileus.model.internal.join.server.OwnKeys.Owner;
 import dev.pileus.model.internal.join.server.RecoveryScan;
@@ -21,6 +23,7 @@ import java.util.stream.Stream;
 public record PoolSetup(
         StoragePool pool, Map<String, String> keys, Way way, RecoveryScan scan, JoinCheck check) {
     private static final Pattern DISK = Pattern.compile("(?<=^|[=,])/dev/(?!shm/)[^,]+");
+    private static final Pattern PATH = Pattern.compile("(?<=^|[=,])/[^,]+");
     private static final Pattern UUID_TEXT =
             Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
@@ -49,14 +52,21 @@ public record PoolSetup(
 
     /// Returns the disks that are formatted for the pool.
     public List<String> erased() {
-        return way == Way.CREATED ? disks(pool, source(keys)) : List.of();
+        return way == Way.CREATED ? disks(pool, keys) : List.of();
     }
 
     /// Returns the paths whose content decides how a pool is set up.
     public static List<String> paths(StoragePool pool, Map<String, String> keys) {
         return Stream.concat(
-                        Stream.of(folder(pool), place(pool, ""), place(pool, source(keys))),
-                        disks(pool, source(keys)).stream())
+                        Stream.of(
+                                folder(pool.name()),
+                                folder(SourceScan.PROBE),
+                                place(pool, ""),
+                                place(pool, source(keys)),
+                                pool.driver().equals("zfs")
+                                        ? HostView.dataset(storageName(pool, keys))
+                                        : ""),
+                        disks(pool, keys).stream())
                 .filter(path -> !path.isEmpty())
                 .distinct()
                 .toList();
@@ -66,10 +76,17 @@ public record PoolSetup(
         return keys.getOrDefault(OwnKeys.SOURCE, "");
     }
 
-    /// Returns the disks that a source names; several for a ZFS mirror.
-    static List<String> disks(StoragePool pool, String source) {
+    static boolean wipes(Map<String, String> keys) {
+        return Flags.isOn(keys.getOrDefault("source.wipe", ""));
+    }
+
+    /// Returns the disks that the source names; several for a ZFS mirror. Any path counts as one if
+    /// it is to be wiped, since it may be a link to a disk.
+    static List<String> disks(StoragePool pool, Map<String, String> keys) {
+        var source = source(keys);
         return MemberValue.takesDisks(pool.driver())
-                ? DISK.matcher(source.contains("/") ? source : place(pool, source))
+                ? (wipes(keys) ? PATH : DISK)
+                        .matcher(source.contains("/") ? source : place(pool, source))
                         .results()
                         .map(MatchResult::group)
                         .toList()
@@ -80,7 +97,9 @@ public record PoolSetup(
     /// for a zpool or volume group.
     static String place(StoragePool pool, String source) {
         if (source.isEmpty()) {
-            return pool.driver().equals("dir") ? folder(pool) : "disks/" + pool.name() + ".img";
+            return pool.driver().equals("dir")
+                    ? folder(pool.name())
+                    : "disks/" + pool.name() + ".img";
         }
         if (UUID_TEXT.matcher(source).matches()) {
             return "/dev/disk/by-uuid/" + source;
@@ -88,9 +107,22 @@ public record PoolSetup(
         return source.startsWith("/") ? source : "";
     }
 
-    /// Returns where the pool is mounted, relative to the state directory.
-    static String folder(StoragePool pool) {
-        return "storage-pools/" + pool.name();
+    /// Returns the name of the dataset or volume group of a ZFS or LVM pool.
+    static String storageName(StoragePool pool, Map<String, String> keys) {
+        var given = keys.getOrDefault(storageNameKey(pool), "");
+        if (!given.isEmpty()) {
+            return given;
+        }
+        return place(pool, source(keys)).isEmpty() ? source(keys) : pool.name();
+    }
+
+    static String storageNameKey(StoragePool pool) {
+        return pool.driver().equals("zfs") ? "zfs.pool_name" : "lvm.vg_name";
+    }
+
+    /// Returns where a pool is mounted, relative to the state directory.
+    public static String folder(String pool) {
+        return "storage-pools/" + pool;
     }
 
     static Topic topic(StoragePool pool, Map<String, String> keys) {

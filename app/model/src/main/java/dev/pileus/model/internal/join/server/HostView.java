@@ -1,56 +1,37 @@
 package dev.pileus.model.internal.join.server;
 
-import dev.pileus.base.internal.PackagedText;
-import dev.pileus.base.internal.ShellWords;
 import dev.pileus.base.internal.Subnet;
-import dev.pileus.client.Endpoint;
 import dev.pileus.client.HostAddress;
-import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.connections.ClusterConnection;
-import dev.pileus.model.internal.diagnosis.evidence.DaemonHosts;
 import dev.pileus.model.internal.diagnosis.evidence.HostState.Dial;
-import dev.pileus.model.internal.repair.HostRoute;
-import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
-import dev.pileus.model.rolling.HostAccess;
-import dev.pileus.model.rolling.internal.HostSettings;
-import dev.pileus.model.rolling.internal.MemberPlaceholders;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/// What a shell shows of a running daemon's host, beyond its API: the content of disks and folders,
-/// and the addresses that it reaches.
+/// What a shell shows of a running daemon's host, beyond its API: the content of disks, folders and
+/// datasets, and the addresses that it reaches.
 ///
 /// @param output that of `host-view.sh`; empty without a shell on that very host
 public record HostView(String output) {
     public static final HostView NONE = new HostView("");
 
-    private static final Logger LOG = LoggerFactory.getLogger(HostView.class);
-    private static final String SCRIPT = PackagedText.read(HostView.class, "host-view.sh");
-    private static final Duration READ_TIMEOUT = Duration.ofSeconds(40);
-
     /// What is at a path.
     public enum Content {
         UNKNOWN,
         ABSENT,
-        /// A folder without entries.
+        /// A folder without entries, or a dataset without files, children and snapshots.
         EMPTY,
-        /// A file, or a folder with entries that is no pool.
+        /// A file, or a folder or dataset that holds something and is no pool.
         FILES,
-        /// A folder with the layout of a storage pool.
+        /// A folder or dataset with the layout of a storage pool.
         POOL,
         /// A disk without a known signature.
         BLANK,
         /// A disk with a file system, a partition table or another signature.
         FORMATTED,
-        /// A disk that is mounted, read-only or part of another device.
+        /// A disk that is read-only, or that anything uses as a whole or in part.
         BUSY;
 
         public boolean holdsNothing() {
@@ -60,62 +41,18 @@ public record HostView(String output) {
 
     /// The state of a path.
     ///
-    /// @param format the signature of a disk, or the file system of a folder or of its parent
-    public record PathState(Content content, String format) {}
+    /// @param fileSystem that of an empty folder, or of the parent of a missing one
+    public record PathState(Content content, String fileSystem) {}
 
-    /// Reads the host of the server that answers on a connection; blocks. A socket tells its host,
-    /// and for an address the cluster's host access is used.
+    /// A file system, partition table or other mark on a disk or on one of its partitions.
     ///
-    /// @param member the server's name and address, with which the host access is filled in
-    /// @param paths absolute, or relative to the state directory
-    public static HostView read(
-            ClusterConnection connection,
-            DatabaseMember member,
-            HostSettings access,
-            List<HostAddress> peers,
-            List<String> paths) {
-        var daemon = connection.api().server().get().environment();
-        var arguments = new ArrayList<String>();
-        arguments.add(Long.toString(daemon.serverPid()));
-        arguments.add(daemon.certificate().replaceAll("\\s", ""));
-        arguments.add(
-                peers.stream()
-                        .map(HostView::word)
-                        .filter(word -> word.matches("[\\w.:/-]+"))
-                        .collect(Collectors.joining(" ")));
-        arguments.addAll(paths);
-        var script =
-                "set -- %s\n{\n%s\n} < /dev/null\n"
-                        .formatted(
-                                arguments.stream()
-                                        .map(ShellWords::quoted)
-                                        .collect(Collectors.joining(" ")),
-                                SCRIPT);
-        var hosts =
-                new DaemonHosts(
-                        accessTo(connection, member, access), new HostRoute(connection.route()));
-        try {
-            return new HostView(hosts.run(member, "sh -s", script, READ_TIMEOUT));
-        } catch (FailedException noShell) {
-            LOG.debug("No shell on the host of {}: {}", member.name(), noShell.getMessage());
-            return NONE;
-        }
-    }
+    /// @param type as `blkid` names it, such as `ext4`, `gpt` or `zfs_member`
+    /// @param label may be empty; that of a `zfs_member` is the name of its zpool
+    public record Signature(String type, String uuid, String label) {}
 
-    private static HostSettings accessTo(
-            ClusterConnection connection, DatabaseMember member, HostSettings saved) {
-        if (!(connection.api().firstEndpoint() instanceof Endpoint.Unix socket)) {
-            return saved;
-        }
-        var host =
-                socket.remote()
-                        .map(remote ->
-                                new HostAccess.Host(
-                                        HostAccess.Way.SSH,
-                                        String.join(" ", remote.host().arguments())))
-                        .orElse(new HostAccess.Host(HostAccess.Way.THIS_COMPUTER, ""));
-        return saved.with(
-                new MemberPlaceholders(member.name(), member.url()), host, saved.stateDirectory());
+    /// Returns the path under which a ZFS dataset is read.
+    public static String dataset(String name) {
+        return "zfs:" + name;
     }
 
     /// Returns the daemon's state directory; empty if the host was not read.
@@ -130,6 +67,35 @@ public record HostView(String output) {
                 .map(words -> new PathState(Content.valueOf(words[0]), words[1]))
                 .findFirst()
                 .orElse(new PathState(Content.UNKNOWN, ""));
+    }
+
+    /// Returns the signatures of a disk and of its partitions.
+    public List<Signature> signatures(String disk) {
+        return all("signature", disk)
+                .map(line -> line.split("\t", 3))
+                .map(fields -> new Signature(fields[0], fields[1], fields[2]))
+                .toList();
+    }
+
+    /// Returns a line that changes when a disk is formatted, or one with other data takes its path.
+    public String identity(String disk) {
+        if (at(disk).content() == Content.UNKNOWN) {
+            return disk + " ";
+        }
+        var marks = signatures(disk).stream().map(mark -> mark.type() + "=" + mark.uuid()).toList();
+        return disk + " " + (marks.isEmpty() ? "-" : String.join(" ", marks));
+    }
+
+    /// Returns the mount points, devices and programs that use a disk. A busy disk may have none,
+    /// since the kernel does not name what has claimed it.
+    public List<String> users(String disk) {
+        return all("user", disk).toList();
+    }
+
+    /// Returns whether a disk that is not [Content#BUSY] is known to be unused. That takes `perl`
+    /// or `python3` on the host.
+    public boolean findsAllUses() {
+        return directory().isPresent() && all("untested").findAny().isEmpty();
     }
 
     /// Returns the addresses of each network interface, by its name.
@@ -155,12 +121,19 @@ public record HostView(String output) {
                 .findFirst();
     }
 
-    private static String word(HostAddress peer) {
+    static String word(HostAddress peer) {
         return peer.host() + "/" + peer.port();
     }
 
     private Stream<String> all(String key) {
-        var prefix = "pileus:" + key + " ";
+        return after("pileus:" + key + " ");
+    }
+
+    private Stream<String> all(String key, String disk) {
+        return after("pileus:" + key + " " + disk + "\t");
+    }
+
+    private Stream<String> after(String prefix) {
         return output.lines()
                 .filter(line -> line.startsWith(prefix))
                 .map(line -> line.substring(prefix.length()));

@@ -9,6 +9,7 @@ import dev.pileus.client.HostAddress;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.calls.Reads;
+import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.status.DoubtTexts;
 import dev.pileus.model.store.ClusterImage;
@@ -107,6 +108,14 @@ public record ServerSurvey(
                 .flatMap(address ->
                         Subnet.parse(address.address() + "/" + address.netmask()).stream())
                 .toList();
+    }
+
+    /// Returns whether every scan of a pool that the server lacks leaves changes on its host, since
+    /// there is no shell to see the source first and to remove the scan's folders afterwards.
+    public boolean scansOnlyWithConsent() {
+        return recovers
+                && new InternalCapabilities(image.server()).scanChangesSource()
+                && host.directory().isEmpty();
     }
 
     /// Returns a server setting; empty if it is not set.

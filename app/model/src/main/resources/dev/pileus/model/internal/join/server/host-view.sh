@@ -1,6 +1,7 @@
 # shellcheck shell=sh
 # Prints what a daemon's host has, as lines of the form "pileus:KEY VALUE", and changes nothing. It prints nothing unless
-# the process PID runs here with that certificate. A relative PATH is one in the daemon's state directory.
+# the process PID runs here with that certificate. A relative PATH is one in the daemon's state directory, and
+# "zfs:NAME" is a dataset. The lines about a disk's content and users separate their fields by tabs.
 # Arguments: PID CERTIFICATE "HOST/PORT..." PATH...
 export LC_ALL=C
 PATH=$PATH:/usr/sbin:/sbin
@@ -21,23 +22,115 @@ in_network ip -o link | awk '{ sub("[@:].*", "", $2); print $2 }' | say interfac
 in_network ip -o address | awk '{ print $2, $4 }' | say interface
 in_network timeout 3 ss -Hltnp | grep -v "pid=$pid," | awk '{ print $4 }' | say listener
 
-disk_state() {
-    if lsblk -nro RO,MOUNTPOINT "$1" | grep -qvx '0 *' || [ -n "$(ls "/sys/class/block/${1##*/}/holders" 2>/dev/null)" ]; then
-        echo BUSY -
-        return
+# Runs a tool of ZFS, unless that would load the kernel module. A snap has the tools only in its own mount namespace.
+zfs_tool() {
+    [ -d /sys/module/zfs ] || command -v zfs-fuse >/dev/null || return
+    if command -v "$1" >/dev/null; then
+        timeout 10 "$@"
+    else
+        timeout 10 nsenter -t "$pid" -m env "PATH=$(daemon_variable PATH)" "LD_LIBRARY_PATH=$(daemon_variable LD_LIBRARY_PATH)" "$@"
+    fi 2>/dev/null
+}
+daemon_variable() { tr '\0' '\n' <"/proc/$pid/environ" | sed -n "s/^$1=//p"; }
+
+# A dataset is UNKNOWN while its zpool is not imported. Without files, it refers to less than 1 MiB.
+dataset_state() {
+    if ! tree=$(zfs_tool zfs list -H -o name -t all -d 1 "$1"); then
+        zfs_tool zfs list -H -o name "${1%%/*}" >/dev/null && echo ABSENT || echo UNKNOWN
+    elif [ "$(echo "$tree" | grep -cxF -e "$1/containers" -e "$1/custom")" = 2 ]; then
+        echo POOL
+    elif [ "$tree" = "$1" ] && [ "$(property referenced "$1")" -lt 1048576 ] &&
+        { [ "$(property mounted "$1")" = no ] || [ -z "$(ls -A "$(property mountpoint "$1")" 2>/dev/null)" ]; }; then
+        echo EMPTY
+    else
+        echo FILES
     fi
-    content=$(timeout 5 blkid -p -o value -s TYPE -s PTTYPE "$1")
-    case $? in
-        0 | 8) echo "FORMATTED $(echo "${content:--}" | head -n 1)" ;;
-        2) head -c 1 "$1" >/dev/null && echo BLANK - || echo UNKNOWN - ;;
-        *) echo UNKNOWN - ;;
+}
+property() { zfs_tool zfs get -Hp -o value "$1" "$2"; }
+
+# Succeeds if the kernel refuses to open a disk exclusively. It does so while ZFS, a Ceph OSD, swap, a stacked device or a
+# mount in any namespace has the disk or one of its partitions. Opening it for writing would make udev reload the partitions.
+if perl -MFcntl -e 1 2>/dev/null; then
+    is_claimed() { perl -MFcntl -e 'exit(sysopen(DISK, $ARGV[0], O_RDONLY | O_EXCL) || $! != 16)' "$1"; }
+elif python3 -c '' 2>/dev/null; then
+    is_claimed() { python3 -c 'import os, sys; os.open(sys.argv[1], os.O_RDONLY | os.O_EXCL)' "$1" 2>&1 | grep -qF '[Errno 16]'; }
+else
+    is_claimed() { false; }
+    echo claims | say untested
+fi
+
+# A virtual machine or a loop device writes to a disk without claiming it. Readers do not count: udev and multipathd open every disk.
+writers=$(
+    [ $# -gt 0 ] || exit
+    find /proc/[0-9]*/fd -lname '/dev/*' -perm -u+w -xtype b -exec stat -Lc '%t:%T %n' {} + 2>/dev/null
+    losetup -nO BACK-FILE,NAME 2>/dev/null
+)
+writers_of() {
+    echo "$writers" | awk -v device="$1" -v number="$(stat -c %t:%T "$1" 2>/dev/null)" '$1 == device || $1 == number { print $2 }' | while read -r writer; do
+        case $writer in
+            /proc/*) cat "${writer%/fd/*}/comm" 2>/dev/null ;;
+            *) echo "$writer" ;;
+        esac
+    done
+}
+
+# Names what counts on a signature without holding its device open: an imported zpool that has taken the device offline,
+# or a volume group whose active volumes lie on other devices.
+owner_of() {
+    case $1 in
+        zfs_member) zfs_tool zpool list -H -o guid | grep -qxF -e "$2" && echo ZFS ;;
+        LVM2_member)
+            group=$(timeout 10 pvs --readonly --noheadings -o vg_name -S "pv_uuid=$2" 2>/dev/null | tr -d ' ')
+            [ -n "$group" ] && [ -d "/dev/$group" ] && echo "/dev/$group"
+            ;;
     esac
 }
+
+# Prints the type, UUID and label of what a device holds. Fails if the device cannot be read.
+signature() {
+    tags=$(timeout 5 blkid -p -d -o export "$1")
+    case $? in
+        0) echo "$tags" | awk -F= -v OFS='\t' '
+            { tag[$1] = substr($0, length($1) + 2) }
+            END {
+                gsub(/\\/, "", tag["LABEL"])
+                if (tag["TYPE"] != "") print tag["TYPE"], tag["UUID"], tag["LABEL"]
+                else if (tag["PTTYPE"] != "") print tag["PTTYPE"], tag["PTUUID"], ""
+            }' ;;
+        2) head -c 1 "$1" >/dev/null ;;
+        8) printf 'ambivalent\t\t\n' ;;
+        *) false ;;
+    esac
+}
+
+# Prints the state of the disk DEVICE. Its signatures and users go to descriptor 3, under the name PATH.
+disk_state() {
+    tree=$(lsblk -nrpo TYPE,NAME "$1") || { echo UNKNOWN; return; }
+    partitions=$(echo "$tree" | awk 'NR > 1 && $1 == "part" { print $2 }')
+    whole=$(lsblk -dnrpo TYPE,PKNAME "$1" | sed -n 's/^part //p')
+    state=BLANK
+    signatures=$(signature "$1" && for partition in $partitions; do [ ! -b "$partition" ] || signature "$partition"; done)
+    if [ -n "$signatures$partitions" ]; then state=FORMATTED; elif ! signature "$1"; then state=UNKNOWN; fi
+    users=$(
+        lsblk -nro MOUNTPOINT "$1"
+        echo "$tree" | awk 'NR > 1 && $1 != "part" { print $2 }'
+        for device in "$1" $partitions $whole; do writers_of "$device"; done
+        echo "$signatures" | while read -r type uuid _; do owner_of "$type" "$uuid"; done
+    )
+    if [ -n "$users" ] || is_claimed "$1" || lsblk -nro RO "$1" | grep -qx 1; then state=BUSY; fi
+    echo "$signatures" | about signature "$2"
+    echo "$users" | sort -u | about user "$2"
+    echo "$state"
+}
+about() { grep . | while IFS= read -r line; do printf 'pileus:%s %s\t%s\n' "$1" "$2" "$line"; done >&3; }
+
 path_state() {
-    if [ -b "$1" ]; then
-        disk_state "$(readlink -f "$1")"
+    if [ "${1%%:*}" = zfs ]; then
+        echo "$(dataset_state "${1#*:}") -"
+    elif [ -b "$1" ]; then
+        echo "$(disk_state "$(readlink -f "$1")" "$1") -"
     elif [ "${1%/*}" = /dev/disk/by-uuid ] && disk=$(blkid -c /dev/null -l -o device -t "UUID=${1##*/}"); then
-        disk_state "$disk" # Without udev, there is no link.
+        echo "$(disk_state "$disk" "$1") -" # Without udev, there is no link.
     elif [ ! -e "$1" ]; then
         echo "ABSENT $(stat -fc %T "$(dirname "$1")" 2>/dev/null || echo -)"
     elif [ -d "$1/containers" ] || [ -d "$1/custom" ]; then
@@ -49,8 +142,8 @@ path_state() {
     fi
 }
 for path; do
-    printf '%s %s\n' "$(path_state "$path")" "$path" | say path
-done
+    printf 'pileus:path %s %s\n' "$(path_state "$path")" "$path"
+done 3>&1
 
 if command -v bash >/dev/null; then
     for peer in $peers; do

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PoolChecksTest {
     private static final DataItem WEB = JoinScene.item(JoinScene.guest("web", "data"));
+    private static final Map<String, String> SCAN = Map.of("pool:data:scan", "true");
 
     private final List<NewStoragePool> scanned = new ArrayList<>();
     private boolean mounts = true;
@@ -30,7 +31,7 @@ class PoolChecksTest {
             textBlock =
                     """
                     btrfs | /dev/sdb | BLANK -        | WARNING /dev/sdb is erased
-                    btrfs | /dev/sdb | FORMATTED ext4 | OBSTACLE /dev/sdb holds ext4
+                    btrfs | /dev/sdb | FORMATTED -    | OBSTACLE /dev/sdb holds partitions
                     btrfs | /dev/sdb | BUSY -         | OBSTACLE /dev/sdb is in use
                     btrfs | /dev/sdc | ABSENT tmpfs   | OBSTACLE The server has no disk /dev/sdc
                     btrfs | /srv/sub | FILES -        | OBSTACLE /srv/sub holds data
@@ -57,6 +58,70 @@ class PoolChecksTest {
                                 ? new String[0]
                                 : new String[] {"path " + state + " " + source});
         assertThat(JoinScene.text(setup.check())).startsWith(expected);
+        assertThat(scanned).isEmpty();
+    }
+
+    @Test
+    void namesWhatThePartitionsOfEachWipedDiskHold() {
+        var setup =
+                check(
+                        "zfs",
+                        Optional.empty(),
+                        wiping("mirror=/dev/sdb,/dev/sdc"),
+                        "path FORMATTED - /dev/sdb",
+                        "signature /dev/sdb\tgpt\t1\t",
+                        "signature /dev/sdb\tzfs_member\t2\ttank",
+                        "signature /dev/sdb\text4\t3\tphotos",
+                        "path FORMATTED - /dev/sdc",
+                        "signature /dev/sdc\tceph_bluestore\t\t");
+
+        assertThat(JoinScene.text(setup.check()))
+                .startsWith(
+                        "WARNING /dev/sdb holds the zpool tank, ext4 “photos”. /dev/sdc holds a Ceph OSD.");
+    }
+
+    @Test
+    void wipesNoDiskThatIsNotKnownToBeUnused() {
+        var wiping = wiping("/dev/sdb");
+        assertThat(
+                        List.of(
+                                check("btrfs", Optional.empty(), wiping),
+                                check("btrfs", Optional.empty(), wiping("/srv/link-to-disk")),
+                                check(
+                                        "btrfs",
+                                        Optional.empty(),
+                                        wiping,
+                                        "path BLANK - /dev/sdb",
+                                        "untested claims")))
+                .map(setup -> JoinScene.text(setup.check()))
+                .allSatisfy(text ->
+                        assertThat(text).contains("OBSTACLE", "cannot see whether it is in use"));
+    }
+
+    @Test
+    void refusesADiskWhosePartitionTheServerListsAsMounted() {
+        var setup =
+                check("btrfs", Optional.empty(), wiping("/dev/sdd"), "path FORMATTED - /dev/sdd");
+
+        assertThat(JoinScene.text(setup.check())).startsWith("OBSTACLE /dev/sdd is in use");
+    }
+
+    @Test
+    void scansWithoutAShellOnlyWithConsent() {
+        assertThat(JoinScene.text(check("zfs", former("tank"), Map.of()).check()))
+                .contains("OBSTACLE", "pool:data:scan=true", "changes its mount point");
+        assertThat(scanned).isEmpty();
+
+        var allowed = check("zfs", former("tank"), SCAN);
+        assertThat(allowed.way()).isEqualTo(PoolSetup.Way.ADOPTED);
+        assertThat(allowed.definition().config()).doesNotContainKey("scan");
+    }
+
+    @Test
+    void scansNoForeignDatasetEvenWithConsent() {
+        var setup = check("zfs", former("tank"), SCAN, "path FILES - zfs:tank");
+
+        assertThat(JoinScene.text(setup.check())).startsWith("OBSTACLE The dataset tank is not");
         assertThat(scanned).isEmpty();
     }
 
@@ -88,7 +153,13 @@ class PoolChecksTest {
 
     @Test
     void adoptsTheOldSourceAndErasesNothing() {
-        var setup = check("btrfs", former("/dev/sdb"), Map.of(), "path FORMATTED btrfs /dev/sdb");
+        var setup =
+                check(
+                        "btrfs",
+                        former("/dev/sdb"),
+                        Map.of(),
+                        "path FORMATTED - /dev/sdb",
+                        "signature /dev/sdb\tbtrfs\t1\tdata");
         assertThat(setup.way()).isEqualTo(PoolSetup.Way.ADOPTED);
         assertThat(setup.erased()).isEmpty();
         assertThat(setup.definition().config()).isEqualTo(Map.of("source", "/dev/sdb"));
@@ -111,24 +182,39 @@ class PoolChecksTest {
     @Test
     void neverFormatsAnOldDiskThatDoesNotMount() {
         mounts = false;
-        assertThat(check("btrfs", former("/dev/sdb"), Map.of()).check().isObstacle()).isTrue();
+        assertThat(check("btrfs", former("/dev/sdb"), SCAN).check().isObstacle()).isTrue();
         assertThat(
                         check(
                                         "btrfs",
                                         former("/dev/sdb"),
                                         Map.of("pool:data:source", "/dev/sdb"),
-                                        "path FORMATTED btrfs /dev/sdb")
+                                        "path FORMATTED - /dev/sdb",
+                                        "signature /dev/sdb\tbtrfs\t1\tdata")
                                 .check()
                                 .isObstacle())
                 .isTrue();
         assertThat(
-                        check("zfs", former("tank"), Map.of("pool:data:source", "/dev/sdb"))
+                        check(
+                                        "zfs",
+                                        former("tank"),
+                                        Map.of(
+                                                "pool:data:source",
+                                                "/dev/sdb",
+                                                "pool:data:scan",
+                                                "true"))
                                 .check()
                                 .isObstacle())
                 .isTrue();
         assertThat(
                         JoinScene.text(
-                                check("zfs", former("tank"), Map.of("pool:data:source", "tank"))
+                                check(
+                                                "zfs",
+                                                former("tank"),
+                                                Map.of(
+                                                        "pool:data:source",
+                                                        "tank",
+                                                        "pool:data:scan",
+                                                        "true"))
                                         .check()))
                 .contains("OBSTACLE", "zpool import -f");
         assertThat(scanned).map(NewStoragePool::name).containsOnly("pileus-probe");
@@ -211,6 +297,10 @@ class PoolChecksTest {
         assertThat(there.effective().memberConfig(OwnKeys.Owner.POOL, "data")).isEmpty();
         assertThat(there.unknown()).isEmpty();
         assertThat(keys.withoutDefaultSources(cluster, "/srv/incus")).isEqualTo(keys);
+    }
+
+    private static Map<String, String> wiping(String source) {
+        return Map.of("pool:data:source", source, "pool:data:source.wipe", "true");
     }
 
     private static Optional<MemberRecords> former(String source) {
