@@ -21,6 +21,8 @@ import dev.pileus.model.internal.apart.ApartLaunch;
 import dev.pileus.model.internal.images.LocalImages;
 import dev.pileus.model.internal.images.RemoteCatalog;
 import dev.pileus.model.internal.instances.InstanceNameRule;
+import dev.pileus.model.internal.instances.copies.AutostartHold;
+import dev.pileus.model.internal.instances.copies.TwinDevices;
 import dev.pileus.model.placement.CreationTexts;
 import dev.pileus.model.plan.SinglePlacement;
 import dev.pileus.model.plan.StockCommands;
@@ -160,6 +162,22 @@ final class InstanceWorkflow extends FormWorkflow {
         }
         form.section(Phrase.of("instances.afterwards"))
                 .tick("instance-start", Phrase.of("instances.starts"), starts);
+        original.flatMap(cluster::instance)
+                .ifPresent(copied -> form.note(() -> twinNote(copied), name, starts));
+    }
+
+    /// Says how the copy will differ from its original.
+    private Note twinNote(Instance copied) {
+        var title = name.get().strip();
+        var sentences = new ArrayList<Phrase>();
+        TwinDevices.losses(title, copied.expandedDevices())
+                .ifPresent(losses -> sentences.add(losses.headline()));
+        if (AutostartHold.isHeld(preview().wanted().config())) {
+            sentences.add(Phrase.of("copies.twin.autostart", title));
+        }
+        return sentences.isEmpty() || title.isEmpty()
+                ? Note.NONE
+                : new Note(Tone.NEUTRAL, new Phrase.Joined(" ", sentences));
     }
 
     @Override

@@ -15,6 +15,7 @@ import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.exports.ArchiveConversion;
 import dev.pileus.model.internal.exports.ArchiveSource;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
+import dev.pileus.model.internal.instances.copies.Twins;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.references.PlacementKeys;
@@ -209,6 +210,7 @@ public record ImportPlan(
             }
             if (!ofVolume) {
                 PlacementKeys.afterImport(context, key());
+                Twins.afterImport(context, key());
             }
         }
 

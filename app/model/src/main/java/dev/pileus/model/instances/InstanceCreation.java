@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /// Creates an instance from an image, from another instance or empty, and optionally starts it.
@@ -84,12 +85,11 @@ public record InstanceCreation(
         if (original.isEmpty()) {
             return ImageRemotes.command(wanted.source(), commands, image -> launch(image, name));
         }
-        var copy =
-                commands.command("copy")
-                        .arguments(commands.named(original), commands.named(name))
-                        .flag("--target", target)
-                        .project(project)
-                        .line();
+        var command =
+                commands.command("copy").arguments(commands.named(original), commands.named(name));
+        new TreeMap<>(wanted.config())
+                .forEach((key, value) -> command.flag("-c", key + "=" + value));
+        var copy = command.flag("--target", target).project(project).line();
         return starts ? copy + " && " + commands.of("start", name, project) : copy;
     }
 
@@ -219,8 +219,8 @@ public record InstanceCreation(
             context.finish(server.instances().create(project, complete(server), target), TIMEOUT);
         }
 
-        /// Adds the original's own keys and devices to a copy, as the stock clients do: a server
-        /// that copies from another member takes them from the request alone.
+        /// Adds the original's own keys, devices and profiles to a copy, as the stock clients do: a
+        /// server that copies from another member takes them from the request alone.
         private NewInstance complete(ServerApi server) {
             var source = wanted.source();
             if (!source.type().equals("copy") || source.source().contains("/")) {
@@ -242,7 +242,7 @@ public record InstanceCreation(
                     source,
                     config,
                     devices,
-                    wanted.profiles(),
+                    Objects.requireNonNullElse(wanted.profiles(), original.profiles()),
                     wanted.ephemeral(),
                     wanted.stateful(),
                     wanted.description(),

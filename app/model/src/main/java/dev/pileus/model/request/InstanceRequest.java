@@ -9,6 +9,7 @@ import dev.pileus.model.instances.InstanceEdit;
 import dev.pileus.model.instances.PowerChange;
 import dev.pileus.model.instances.PowerChange.Power;
 import dev.pileus.model.internal.apart.ApartLaunch;
+import dev.pileus.model.internal.instances.copies.Twins;
 import dev.pileus.model.members.InstanceMove;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
@@ -34,7 +35,8 @@ public sealed interface InstanceRequest extends ChangeRequest {
         @Override
         public InstanceCreation draft(ClusterImage image, PlanningContext context) {
             var member = new ApartLaunch(image, project, instance).target(target);
-            return new InstanceCreation(project, instance, member, starts, context.commands(image));
+            var wanted = Twins.ofCopy(instance, project, starts, image);
+            return new InstanceCreation(project, wanted, member, starts, context.commands(image));
         }
     }
 

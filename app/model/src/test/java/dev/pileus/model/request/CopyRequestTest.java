@@ -118,7 +118,8 @@ class CopyRequestTest {
                 Arguments.of(TO_POOL, scene(RUNNING).uses("m1", 1, 990), "little free space"),
                 Arguments.of(TO_PROJECT, scene(RUNNING), "limits.cpu"),
                 Arguments.of(TO_PROJECT, scene(RUNNING.device("eth0", "type=nic")), "lack: eth0."),
-                Arguments.of(copy("old"), scene(RUNNING), "may not start: http"));
+                Arguments.of(
+                        copy("old"), scene(RUNNING), "original can still start: http (listen="));
     }
 
     @ParameterizedTest

@@ -329,6 +329,7 @@ public record TransferSurvey(
                 mapped.networks(),
                 mapped.volumes(),
                 mapped.devices(inherited),
-                mapped.identity());
+                mapped.identity(),
+                mapped.twin());
     }
 }

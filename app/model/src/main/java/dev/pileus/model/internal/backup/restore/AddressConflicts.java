@@ -7,6 +7,7 @@ import dev.pileus.base.internal.Subnet;
 import dev.pileus.model.internal.forecast.start.ProxyListener;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,12 +20,13 @@ import java.util.stream.Stream;
 /// Finds the MAC addresses, static IP addresses, DNS names and listen ports that two instances
 /// would share, and static addresses that do not fit their network.
 final class AddressConflicts {
+    private static final String ADDRESS = "restore.check.address";
     private static final String DNS_NAME = "plan.taken.dnsName";
 
     /// An address, and the network within which it must be unique; empty for a MAC address.
     private record Address(String network, String text, String textKey) {
         Address(String network, String text) {
-            this(network, text, "restore.check.address");
+            this(network, text, ADDRESS);
         }
     }
 
@@ -36,6 +38,11 @@ final class AddressConflicts {
 
     AddressConflicts(ClusterDefinitions definitions) {
         this.definitions = definitions;
+    }
+
+    /// Returns whether a remark says that two instances will have the same address.
+    static boolean isDuplicate(Remark remark) {
+        return remark.headline() instanceof Phrase.Keyed keyed && keyed.key().equals(ADDRESS);
     }
 
     void add(ExpandedInstance instance) {

@@ -11,6 +11,7 @@ import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.exports.ArchiveSource;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
+import dev.pileus.model.internal.instances.copies.TwinDevices;
 import dev.pileus.model.internal.references.PlacementKeys;
 import dev.pileus.model.internal.steps.ContextTask;
 import dev.pileus.model.internal.steps.StepContext;
@@ -240,7 +241,7 @@ public sealed interface ArchiveImport extends ContextTask {
             var devices = new TreeMap<>(present.devices());
             var own = rewrite.devices(source.devices());
             for (var name : volumeDevices()) {
-                if (devices.remove(name, ArchiveRewrite.TURNED_OFF) && own.containsKey(name)) {
+                if (devices.remove(name, TwinDevices.TURNED_OFF) && own.containsKey(name)) {
                     devices.put(name, own.get(name));
                 }
             }

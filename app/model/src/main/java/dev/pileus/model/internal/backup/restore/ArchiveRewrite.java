@@ -11,6 +11,7 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.exports.ArchiveConversion;
 import dev.pileus.model.internal.exports.ArchiveSource;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
+import dev.pileus.model.internal.instances.copies.TwinDevices;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.time.Instant;
@@ -32,8 +33,6 @@ import java.util.function.LongConsumer;
 ///   their profiles
 record ArchiveRewrite(
         ConfigRewrite rewrite, Set<String> detached, Instant now, Optional<Instance> replacement) {
-    static final Map<String, String> TURNED_OFF = Map.of("type", "none");
-
     ArchiveRewrite(ConfigRewrite rewrite, Set<String> detached, Instant now) {
         this(rewrite, detached, now, Optional.empty());
     }
@@ -135,7 +134,7 @@ record ArchiveRewrite(
         devices.replaceAll(
                 (_, keys) -> new DeviceReferences(keys).isRoot() ? keys : rewrite.device(keys));
         rewrite.added().forEach(devices::putIfAbsent);
-        turnedOff.forEach(name -> devices.put(name, TURNED_OFF));
+        turnedOff.forEach(name -> devices.put(name, TwinDevices.TURNED_OFF));
         var result = new LinkedHashMap<String, Object>(described.entries());
         var config = texts(described.get("config"));
         var expanded = texts(described.get("expanded_config"));

@@ -3,6 +3,7 @@ package dev.pileus.model.internal.backup.restore;
 import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.definitions.VolumeChange;
 import dev.pileus.model.exports.ImportPlan;
+import dev.pileus.model.internal.backup.restore.ConfigRewrite.Twin;
 import dev.pileus.model.internal.backup.restore.RestoreDraft.Phase;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.planning.Footprint;
@@ -225,13 +226,15 @@ final class ArchiveSteps {
         var discs = missingDiscs(item, target);
         var sources = new HashMap<>(renamedVolumes);
         discs.forEach(disc -> sources.put(disc.pool() + "/" + disc.volume(), ""));
+        var twin = existing.twin(item, target);
         var named =
                 rewrite.withVolumes(sources)
-                        .withIdentity(
-                                request.newName().isEmpty()
-                                        ? ""
-                                        : existing.unusedUuid(item, target));
-        var own = named.overridingProfiles(source, target, planned);
+                        .withIdentity(twin == Twin.NO ? "" : existing.unusedUuid(item, target));
+        var mapped = named.overridingProfiles(source, target, planned);
+        var own =
+                named.withTwin(twin)
+                        .overridingProfiles(source, target, planned)
+                        .sparingOriginal(source, target, planned);
         if (!begun
                 && !admits(
                         title,
@@ -241,7 +244,7 @@ final class ArchiveSteps {
         discs.forEach(
                 disc -> fidelity.add(Remark.caution("restore.differs.iso", title, disc.volume())));
         check.importCaution(source, target).ifPresent(draft::add);
-        own.added().keySet().stream()
+        mapped.added().keySet().stream()
                 .sorted()
                 .forEach(device ->
                         draft.add(Remark.neutral("restore.note.override", title, device)));
@@ -268,8 +271,9 @@ final class ArchiveSteps {
                         source,
                         fidelity.options(target)),
                 restored.stream().map(one -> ApiObject.of(BackupItem.Kind.VOLUME, one)).toList());
-        if (!request.newName().isEmpty()) {
-            draft.add(Remark.neutral("restore.note.identity", title));
+        if (twin != Twin.NO) {
+            var devices = ExpandedInstance.of(source, target, mapped, planned).devices();
+            RestoreNamesakes.ofTwin(title, twin, devices).forEach(draft::add);
         } else if (!scope.manifest()
                 .cluster()
                 .certificate()
@@ -362,6 +366,9 @@ final class ArchiveSteps {
                 findings.stream().filter(TargetCheck::isObstacle).map(Remark::sentences).toList();
         if (obstacles.isEmpty()) {
             findings.forEach(draft::add);
+            if (findings.stream().anyMatch(AddressConflicts::isDuplicate)) {
+                draft.confirm("restore.confirm.addresses");
+            }
         } else {
             draft.omit(subject, new Phrase.Joined(" ", obstacles));
         }

@@ -11,6 +11,7 @@ import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.effect.Affecting;
 import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
+import dev.pileus.model.internal.instances.copies.Twins;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.references.PlacementKeys;
@@ -86,7 +87,7 @@ record ArchiveTask(
         return upload instanceof ArchiveImport.OfInstance instance
                 ? instance.rewrite()
                         .config(instance.source().config())
-                        .getOrDefault(ConfigRewrite.UUID_KEY, "")
+                        .getOrDefault(Twins.UUID_KEY, "")
                 : "";
     }
 

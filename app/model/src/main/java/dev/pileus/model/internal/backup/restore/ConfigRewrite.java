@@ -1,6 +1,9 @@
 package dev.pileus.model.internal.backup.restore;
 
 import dev.pileus.api.Instance;
+import dev.pileus.model.internal.instances.copies.AutostartHold;
+import dev.pileus.model.internal.instances.copies.TwinDevices;
+import dev.pileus.model.internal.instances.copies.Twins;
 import dev.pileus.model.store.ClusterDefinitions;
 import java.util.Map;
 import java.util.TreeMap;
@@ -14,20 +17,32 @@ import java.util.stream.Collectors;
 /// @param added devices that an instance gets unless it has one of that name
 /// @param identity a new UUID, with which the generated MAC addresses are dropped; empty to keep
 ///   both
+/// @param twin whether it is a second instance, and where its original is
 public record ConfigRewrite(
         KeyTranslation keys,
         Map<String, String> pools,
         Map<String, String> networks,
         Map<String, String> volumes,
         Map<String, Map<String, String>> added,
-        String identity) {
+        String identity,
+        Twin twin) {
     public static final ConfigRewrite NONE =
-            new ConfigRewrite(KeyTranslation.NONE, Map.of(), Map.of(), Map.of(), Map.of(), "");
-
-    static final String UUID_KEY = "volatile.uuid";
+            new ConfigRewrite(
+                    KeyTranslation.NONE, Map.of(), Map.of(), Map.of(), Map.of(), "", Twin.NO);
 
     /// The prefix of the keys that mark an instance while a backup runs. They never come back.
     static final String BACKUP_MARKS = "user.pileus.pause.";
+
+    /// How an instance relates to its original.
+    public enum Twin {
+        /// It takes the original's place.
+        NO,
+        /// The target lacks the original, which may still run elsewhere. Autostart is turned off.
+        APART,
+        /// The target has the original. The twin also loses what only one instance can have, and
+        /// cannot write to disks outside the pools.
+        BESIDE
+    }
 
     public ConfigRewrite {
         pools = changes(pools);
@@ -43,23 +58,27 @@ public record ConfigRewrite(
     }
 
     public ConfigRewrite withKeys(KeyTranslation other) {
-        return new ConfigRewrite(other, pools, networks, volumes, added, identity);
+        return new ConfigRewrite(other, pools, networks, volumes, added, identity, twin);
     }
 
     public ConfigRewrite withPools(Map<String, String> other) {
-        return new ConfigRewrite(keys, other, networks, volumes, added, identity);
+        return new ConfigRewrite(keys, other, networks, volumes, added, identity, twin);
     }
 
     public ConfigRewrite withNetworks(Map<String, String> other) {
-        return new ConfigRewrite(keys, pools, other, volumes, added, identity);
+        return new ConfigRewrite(keys, pools, other, volumes, added, identity, twin);
     }
 
     public ConfigRewrite withIdentity(String uuid) {
-        return new ConfigRewrite(keys, pools, networks, volumes, added, uuid);
+        return new ConfigRewrite(keys, pools, networks, volumes, added, uuid, twin);
+    }
+
+    ConfigRewrite withTwin(Twin other) {
+        return new ConfigRewrite(keys, pools, networks, volumes, added, identity, other);
     }
 
     ConfigRewrite withVolumes(Map<String, String> other) {
-        return new ConfigRewrite(keys, pools, networks, other, added, identity);
+        return new ConfigRewrite(keys, pools, networks, other, added, identity, twin);
     }
 
     /// Adds the mapped devices that an instance had from its profiles, where the target's profiles
@@ -80,7 +99,25 @@ public record ConfigRewrite(
                         overrides.put(name, wanted.keys());
                     }
                 });
-        return new ConfigRewrite(keys, pools, networks, volumes, overrides, identity);
+        return new ConfigRewrite(keys, pools, networks, volumes, overrides, identity, twin);
+    }
+
+    /// Adds a harmless device for each one of the target's profiles that would harm the original.
+    ConfigRewrite sparingOriginal(
+            Instance source, ImportTarget target, ClusterDefinitions definitions) {
+        var overrides = new TreeMap<>(added);
+        for (var device :
+                ExpandedInstance.of(source, target, this, definitions).devices().entrySet()) {
+            var harmless = harmless(device.getValue());
+            if (!harmless.equals(device.getValue())) {
+                overrides.put(device.getKey(), harmless);
+            }
+        }
+        return new ConfigRewrite(keys, pools, networks, volumes, overrides, identity, twin);
+    }
+
+    private Map<String, String> harmless(Map<String, String> device) {
+        return twin == Twin.BESIDE ? ExternalDisks.readOnly(TwinDevices.of(device)) : device;
     }
 
     /// Returns whether no device attaches the volume of a disk, and no other device has its path.
@@ -120,14 +157,8 @@ public record ConfigRewrite(
     public Map<String, String> config(Map<String, String> config) {
         var result = keys.apply("instance", config);
         result.keySet().removeIf(key -> key.startsWith(BACKUP_MARKS));
-        if (!identity.isEmpty()) {
-            result.keySet()
-                    .removeIf(key ->
-                            key.matches(
-                                    "volatile\\.(.+\\.(hwaddr|host_name)|vsock_id|uuid\\.generation)"));
-            result.put(UUID_KEY, identity);
-        }
-        return result;
+        var identified = identity.isEmpty() ? result : Twins.withIdentity(result, identity);
+        return twin == Twin.NO ? identified : AutostartHold.held(identified);
     }
 
     public Map<String, Map<String, String>> devices(Map<String, Map<String, String>> devices) {
@@ -148,11 +179,11 @@ public record ConfigRewrite(
         }
         var volume = volumes.get(device.pool() + "/" + device.volume());
         if ("".equals(volume)) {
-            return ArchiveRewrite.TURNED_OFF;
+            return TwinDevices.TURNED_OFF;
         }
         if (volume != null) {
             result.put("source", volume + device.get("source").substring(device.volume().length()));
         }
-        return result;
+        return harmless(result);
     }
 }

@@ -2,11 +2,13 @@ package dev.pileus.model.internal.backup.restore;
 
 import dev.pileus.api.Flags;
 import dev.pileus.model.internal.instances.copies.DeviceFilters;
+import dev.pileus.model.internal.instances.copies.TwinDevices;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Remark;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// Warns of disks outside the storage pools: host paths, RBD images and CephFS paths. No archive
@@ -43,7 +45,26 @@ final class ExternalDisks {
     }
 
     private static Stream<DeviceReferences> disks(ExpandedInstance instance) {
-        return DeviceReferences.of(instance.devices())
-                .filter(one -> one.pool().isEmpty() && DeviceFilters.isAttachedDisk(one.keys()));
+        return DeviceReferences.of(instance.devices()).filter(device -> isExternal(device.keys()));
+    }
+
+    private static boolean isExternal(Map<String, String> device) {
+        return !device.containsKey("pool") && DeviceFilters.isAttachedDisk(device);
+    }
+
+    /// Returns whether a device lets its instance write to such a disk.
+    static boolean isWritable(Map<String, String> device) {
+        return isExternal(device) && !Flags.isOn(device.getOrDefault("readonly", ""));
+    }
+
+    /// Makes such a disk read-only, and leaves other devices as they are. Servers refuse a
+    /// recursive mount that is read-only, so that one is turned off.
+    static Map<String, String> readOnly(Map<String, String> device) {
+        if (!isWritable(device)) {
+            return device;
+        }
+        var result = new TreeMap<>(device);
+        result.put("readonly", "true");
+        return Flags.isOn(device.getOrDefault("recursive", "")) ? TwinDevices.TURNED_OFF : result;
     }
 }

@@ -8,6 +8,7 @@ import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
+import dev.pileus.model.internal.instances.copies.Twins;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.files.AtomicFile;
@@ -101,7 +102,7 @@ record RestoreJournal(Path directory) {
     }
 
     private static String identity(JsonNode object) {
-        return object.path("config").path(ConfigRewrite.UUID_KEY).asString("")
+        return object.path("config").path(Twins.UUID_KEY).asString("")
                 + " "
                 + object.path("created_at").asString("");
     }

@@ -1,6 +1,9 @@
 package dev.pileus.model.internal.backup.restore;
 
 import dev.pileus.model.internal.backup.store.BackupItem;
+import dev.pileus.model.internal.instances.copies.DeviceFilters;
+import dev.pileus.model.internal.instances.copies.TwinDevices;
+import dev.pileus.model.internal.instances.copies.Twins;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Phrase;
@@ -8,6 +11,7 @@ import dev.pileus.model.text.Remark;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -34,6 +38,25 @@ public final class RestoreNamesakes {
                         .contains(keyed.key());
     }
 
+    /// Returns how a twin differs from its original.
+    ///
+    /// @param devices those that it would have otherwise, with those of its profiles
+    static List<Remark> ofTwin(
+            String title, ConfigRewrite.Twin twin, Map<String, Map<String, String>> devices) {
+        var remarks = new ArrayList<Remark>();
+        remarks.add(Remark.neutral("restore.note.identity", title));
+        remarks.add(Remark.neutral("copies.twin.autostart", title));
+        if (twin == ConfigRewrite.Twin.BESIDE) {
+            TwinDevices.losses(title, devices).ifPresent(remarks::add);
+            var disks = DeviceFilters.names(devices, ExternalDisks::isWritable);
+            if (!disks.isEmpty()) {
+                remarks.add(
+                        Remark.caution("restore.note.readOnly", title, RestoreDraft.some(disks)));
+            }
+        }
+        return remarks;
+    }
+
     /// Returns a caution for each silent member that has instances of these names.
     List<Remark> onSilentMembers(List<BackupItem> instances) {
         var image = survey.image();
@@ -54,11 +77,28 @@ public final class RestoreNamesakes {
                 .toList();
     }
 
+    /// Returns whether a restored instance is a twin. Its original may have been renamed since the
+    /// backup, or replaced by another instance of its name.
+    ConfigRewrite.Twin twin(BackupItem item, ImportTarget target) {
+        var key = new InstanceKey(item.project(), item.name());
+        var uuid = RestoreScope.instance(item).volatileKey(Twins.UUID_KEY);
+        for (var present : survey.image().instances()) {
+            boolean isOriginal =
+                    InstanceKey.of(present).equals(key)
+                            || (!uuid.isEmpty()
+                                    && uuid.equals(present.volatileKey(Twins.UUID_KEY)));
+            if (isOriginal && !InstanceKey.of(present).equals(target.key())) {
+                return ConfigRewrite.Twin.BESIDE;
+            }
+        }
+        return key.equals(target.key()) ? ConfigRewrite.Twin.NO : ConfigRewrite.Twin.APART;
+    }
+
     /// Derives an unused UUID, so that planning again gives an equal plan.
     String unusedUuid(BackupItem item, ImportTarget target) {
         var used =
                 survey.image().instances().stream()
-                        .map(instance -> instance.volatileKey(ConfigRewrite.UUID_KEY))
+                        .map(instance -> instance.volatileKey(Twins.UUID_KEY))
                         .toList();
         return Stream.iterate(item.sha256() + target.name(), seed -> seed + "+")
                 .map(seed ->

@@ -1,10 +1,14 @@
 package dev.pileus.model.internal.instances.copies;
 
 import dev.pileus.api.Flags;
+import dev.pileus.model.text.Remark;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// Takes from the devices of a twin what only one instance can have, so that its original can still
 /// start. A NIC loses its fixed addresses and routes. A device that listens on the host or takes
@@ -26,7 +30,7 @@ public final class TwinDevices {
             Map<String, Map<String, String>> expanded) {
         var overrides = new TreeMap<String, Map<String, String>>();
         expanded.forEach((name, device) -> {
-            var harmless = harmless(device);
+            var harmless = of(device);
             if (!harmless.equals(device)) {
                 overrides.put(name, harmless);
             }
@@ -34,7 +38,25 @@ public final class TwinDevices {
         return overrides;
     }
 
-    private static Map<String, String> harmless(Map<String, String> device) {
+    /// Returns the caution that names the keys which a twin's devices lose; empty if there is none.
+    public static Optional<Remark> losses(String twin, Map<String, Map<String, String>> expanded) {
+        var lost = new ArrayList<String>();
+        for (var device : new TreeMap<>(expanded).entrySet()) {
+            var keys = new TreeMap<>(device.getValue());
+            keys.entrySet().removeAll(of(device.getValue()).entrySet());
+            if (!keys.isEmpty()) {
+                var words =
+                        keys.entrySet().stream().map(key -> key.getKey() + "=" + key.getValue());
+                lost.add(words.collect(Collectors.joining(" ", device.getKey() + " (", ")")));
+            }
+        }
+        return lost.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Remark.caution("copies.twin.devices", twin, String.join(", ", lost)));
+    }
+
+    /// Returns one device as a twin may have it.
+    public static Map<String, String> of(Map<String, String> device) {
         return switch (device.getOrDefault("type", "")) {
             case "nic", "infiniband" ->
                     "physical".equals(device.get("nictype"))

@@ -47,6 +47,7 @@ public final class SampleBackup {
     PerMember<StoragePool> pool = pool("dir", Map.of(), Map.of());
     BackupScope scope = BackupScope.EVERYTHING;
     String cluster = "old";
+    String newName = "";
     long bytes = 1;
     Instant startedAt = Instant.EPOCH;
     MemberUpload way = MemberUpload.DIRECT;
@@ -199,7 +200,7 @@ public final class SampleBackup {
                                 BackupLocation.of(Path.of("unused")),
                                 selection,
                                 mapping,
-                                "",
+                                newName,
                                 false,
                                 false),
                         Optional.empty());
