@@ -45,6 +45,7 @@ class ConsoleDeletionRulesTest {
                             "VolumeCalls\\.restore",
                             "FileCalls\\.upload",
                             "SftpClient\\.(remove|rename)",
+                            "FileOverwrite\\.run",
                             "(BackupStore|BackupFolder|ResticStore|Restic)\\.(remove|sweep|forget)",
                             "BackupDeletion\\.(retire|sweep)",
                             "(Retention|FileTransfer)\\.delete"));

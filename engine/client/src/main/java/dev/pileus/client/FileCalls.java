@@ -1,5 +1,6 @@
 package dev.pileus.client;
 
+import dev.pileus.client.internal.sftp.FileOverwrite;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
@@ -17,7 +18,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
@@ -52,8 +52,8 @@ public final class FileCalls {
     private static final RequestBody EMPTY = RequestBody.create(new byte[0], Transfer.OCTETS);
 
     /// Matches the errors of a directory that allows no new files, such as `/proc`, `/sys` or a
-    /// read-only one. On these errors an upload skips its temporary file and overwrites the target
-    /// in place. A full disk must not match, since overwriting would then destroy the old file.
+    /// read-only one. On these errors an upload overwrites the target without a safety copy. A full
+    /// disk must not match, since overwriting would then destroy the old file.
     private static final Pattern CLOSED_FOLDER =
             Pattern.compile("(?i)not found|not exist|no such file|permi(ssion|tted)|read-only");
 
@@ -241,14 +241,12 @@ public final class FileCalls {
         }
     }
 
-    /// Uploads a file. A new one belongs to root and keeps its mode; one that replaces another gets
-    /// the other's owner and mode.
+    /// Uploads a file. A new one belongs to root and keeps its mode. One that exists keeps its
+    /// owner, mode, ACL and hard links.
     ///
-    /// The content goes to a temporary file, which is renamed when it is complete: an upload that
-    /// breaks off leaves the old file as it was. As with `sed -i`, hard links and extended
-    /// attributes stay with the old file. What cannot be replaced by renaming, such as a mount
-    /// point or a file in `/proc`, is overwritten in place. Devices, pipes, and programs with the
-    /// setuid or setgid bit are refused.
+    /// The content goes to a safety copy first, so an upload that breaks off leaves the old file as
+    /// it was; see [FileOverwrite]. A directory like `/proc` allows no such copy. Devices, pipes,
+    /// and programs with the setuid or setgid bit are refused.
     ///
     /// @param progress receives the number of bytes sent so far
     /// @throws UncheckedIOException if the local file cannot be read
@@ -259,31 +257,23 @@ public final class FileCalls {
             var entry = ownedByRoot("file", mode(source));
             create(path, entry);
             fill(path, content, entry);
-        } else if (!replace(path, content, present.get())) {
-            write(path, Transfer.file(source, progress), present.get());
+            return;
         }
-    }
-
-    /// Replaces a file by uploading to a temporary file and renaming that. Returns false, and
-    /// changes nothing, if the file cannot be replaced by renaming.
-    private boolean replace(String path, RequestBody content, Entry present) {
-        var temporary =
-                path.substring(0, path.lastIndexOf('/') + 1) + ".pileus-" + UUID.randomUUID();
-        // Sets the owner last: in a directory like /tmp, `fs.protected_regular` keeps even root
-        // from
-        // writing to another user's file through this API.
-        var entry = ownedByRoot("file", present.mode());
-        if (!present.type().equals("file") || !createIfAllowed(temporary, entry)) {
-            return false;
+        var overwrite =
+                new FileOverwrite(
+                        path, source.toFile().length(), () -> Files.newInputStream(source));
+        var secret = ownedByRoot("file", "0600");
+        if (!present.get().type().equals("file")
+                || !createIfAllowed(overwrite.safetyCopy(), secret)) {
+            write(path, content, present.get());
+            return;
         }
-        fill(temporary, content, entry);
-        boolean renamed = false;
+        fill(overwrite.safetyCopy(), content, secret);
         try {
-            renamed = sftp.replace(path, temporary);
-            return renamed;
+            sftp.overwrite(path, overwrite);
         } finally {
-            if (!renamed) {
-                discard(temporary);
+            if (!overwrite.isIncomplete()) {
+                discard(overwrite.safetyCopy());
             }
         }
     }

@@ -1,5 +1,7 @@
 package dev.pileus.client;
 
+import dev.pileus.client.internal.sftp.FileAttributes;
+import dev.pileus.client.internal.sftp.FileOverwrite;
 import dev.pileus.client.internal.sftp.SftpClient;
 import java.io.UncheckedIOException;
 import java.net.Socket;
@@ -17,8 +19,20 @@ record InstanceSftp(Calls calls, String project, String instance) {
         }
     }
 
-    boolean replace(String path, String temporary) {
-        return converse(socket -> new SftpClient(socket).replace(path, temporary));
+    /// Refuses a setuid or setgid program, since writing clears these bits and older servers cannot
+    /// set them again.
+    void overwrite(String path, FileOverwrite overwrite) {
+        converse(socket -> {
+            var sftp = new SftpClient(socket);
+            if ((sftp.lstat(path).map(FileAttributes::mode).orElse(0)
+                            & FileAttributes.SETUID_SETGID)
+                    != 0) {
+                throw new SftpClient.RefusedException(
+                        path + " would lose its setuid or setgid bit");
+            }
+            overwrite.run(sftp);
+            return true;
+        });
     }
 
     void open(Consumer<Socket> session) {

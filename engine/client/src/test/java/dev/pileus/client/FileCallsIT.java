@@ -1,11 +1,15 @@
 package dev.pileus.client;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.pileus.client.internal.sftp.FileOverwrite;
+import dev.pileus.client.internal.sftp.SftpClient;
 import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;
+import dev.pileus.testkit.LockedFile;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealCluster;
@@ -14,7 +18,9 @@ import dev.pileus.testkit.RealIncus;
 import dev.pileus.testkit.RealIncus6;
 import dev.pileus.testkit.RealLxd;
 import dev.pileus.testkit.RealPileus;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,7 +31,7 @@ import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// An upload replaces a file as a whole, or not at all.
+/// An upload overwrites a file in place, and only once its whole content has arrived.
 @RealIncus
 @RealLxd
 @RealPileus
@@ -77,11 +83,14 @@ class FileCallsIT {
             assertThat(shell(cluster, "cat /small/note")).isEqualTo("old");
             assertThat(files.list("/small")).containsOnlyKeys("note");
 
-            var inode = shell(cluster, "busybox stat -c %i /small/note");
+            var fitsOnce = Files.write(here.resolve("once"), new byte[40_000]);
+            assertThatThrownBy(() -> files.upload(fitsOnce, "/small/note", _ -> {}))
+                    .hasMessageMatching("(?i).*no space left.*");
+            assertThat(shell(cluster, "cat /small/note; ls -A /small")).isEqualTo("old\nnote");
+
             files.upload(small, "/small/note", _ -> {});
             assertThat(shell(cluster, "busybox stat -c '%u:%g %a' /small/note; cat /small/note"))
                     .isEqualTo("7:8 640\nnew");
-            assertThat(shell(cluster, "busybox stat -c %i /small/note")).isNotEqualTo(inode);
 
             shell(cluster, "echo old > /setuid; busybox chmod 4750 /setuid");
             assertThatThrownBy(() -> files.upload(small, "/setuid", _ -> {}))
@@ -94,6 +103,8 @@ class FileCallsIT {
                     .hasMessageMatching(".*(not a regular file|Bad file type).*");
             assertThat(shell(cluster, "busybox stat -c %F /pipe")).isEqualTo("fifo");
 
+            keepsTheAclAndTheHardLinks(cluster, files, small);
+            finishesWhenCancelledAndReportsABreak(cluster, files);
             overwritesAMountPoint(cluster, files, small);
             tellsOfAFullDisk(cluster, files);
             followsLinksInLinkedFolders(cluster, files);
@@ -102,6 +113,53 @@ class FileCallsIT {
                 survivesTheLossOfTheMember(cluster, files, home);
             }
         }
+    }
+
+    private static void keepsTheAclAndTheHardLinks(
+            RealCluster cluster, FileCalls files, Path content) {
+        var locked = new LockedFile(cluster, "web", "/locked").create("old and longer");
+        shell(cluster, "busybox ln /locked /twin");
+
+        files.upload(content, "/locked", _ -> {});
+
+        assertThat(locked.readAsGroup()).contains("Permission denied");
+        assertThat(shell(cluster, "busybox stat -c '%a %h' /locked; cat /twin"))
+                .isEqualTo("660 2\nnew");
+    }
+
+    private static void finishesWhenCancelledAndReportsABreak(
+            RealCluster cluster, FileCalls files) {
+        shell(cluster, "echo old > /cancelled");
+        var caller = Thread.currentThread();
+        var overwrite =
+                new FileOverwrite(
+                        "/cancelled",
+                        5,
+                        () -> {
+                            caller.interrupt();
+                            return new ByteArrayInputStream("whole".getBytes(UTF_8));
+                        });
+
+        overwrite(files, overwrite);
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(shell(cluster, "cat /cancelled")).isEqualTo("whole");
+
+        var broken =
+                new FileOverwrite(
+                        "/cancelled", 1 << 20, () -> new ByteArrayInputStream(new byte[100_000]));
+        assertThatThrownBy(() -> overwrite(files, broken))
+                .hasMessageContainingAll("only in part", broken.safetyCopy());
+    }
+
+    private static void overwrite(FileCalls files, FileOverwrite overwrite) {
+        files.overSftp(socket -> {
+            try {
+                overwrite.run(new SftpClient(socket));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
     }
 
     private static void overwritesAMountPoint(RealCluster cluster, FileCalls files, Path content) {

@@ -2,6 +2,7 @@ package dev.pileus.model.change;
 
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
+import dev.pileus.client.internal.sftp.FileOverwrite;
 import dev.pileus.model.internal.text.LoginTexts;
 import dev.pileus.model.internal.text.OversizeTexts;
 import dev.pileus.model.text.Phrase;
@@ -19,6 +20,8 @@ public final class ErrorTexts {
             case StepPlan.FailedException known -> known.words();
             case PlanRunner.UnauthorizedException refused -> refused.reason();
             case ClientException failed -> new Phrase.Failed(reason(failed), request(failed));
+            case FileOverwrite.IncompleteException broken ->
+                    Phrase.of("instances.files.incomplete", broken.path(), broken.safetyCopy());
             case InvalidPathException invalid -> PathTexts.of(invalid);
             default -> Phrase.verbatim(message(failure));
         };

@@ -19,4 +19,8 @@ public record FileAttributes(long size, long uid, long gid, int mode, Instant mo
     public int permissions() {
         return mode & 07777;
     }
+
+    public FileAttributes withPermissions(int permissions) {
+        return new FileAttributes(size, uid, gid, type() | permissions, modified);
+    }
 }

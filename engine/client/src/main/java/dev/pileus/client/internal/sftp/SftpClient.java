@@ -17,10 +17,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// A session with an instance's SFTP endpoint, the only API that renames files, reports all mode
-/// bits, and changes the owner of a file that exists. SFTP libraries need an SSH transport, so the
-/// few packets are written here: see draft-ietf-secsh-filexfer-02, and `posix-rename@openssh.com`
-/// in OpenSSH's `PROTOCOL`. Not thread-safe.
+/// A session with an instance's SFTP endpoint, the only API that writes into a file, reports all
+/// mode bits, and changes the owner of a file that exists. SFTP libraries need an SSH transport, so
+/// the few packets are written here: see draft-ietf-secsh-filexfer-02, and the extensions in
+/// OpenSSH's `PROTOCOL`. Not thread-safe.
 public final class SftpClient {
     private static final int VERSION = 3;
     private static final int FXP_INIT = 1;
@@ -41,6 +41,7 @@ public final class SftpClient {
     private static final int FX_EOF = 1;
     private static final int FX_NO_SUCH_FILE = 2;
     private static final int FXF_READ = 0x01;
+    private static final int FXF_WRITE = 0x02;
     private static final int FXF_WRITE_CREAT_EXCL = 0x2a;
     private static final int ATTR_SIZE = 1;
     private static final int ATTR_UIDGID = 2;
@@ -80,41 +81,19 @@ public final class SftpClient {
         }
     }
 
-    /// Gives a file of root the owner of a regular file, and renames it atomically over that one.
-    ///
-    /// @return false, with the target unchanged, if the target is a mount point
-    /// @throws RefusedException also if it has mode bits that Incus and LXD cannot set
-    public boolean replace(String target, String replacement) throws IOException {
-        var old = request(FXP_LSTAT, target).read(SftpClient::attributes);
-        if (old.type() != FileAttributes.FILE) {
-            throw new RefusedException(target + " is not a regular file");
-        }
-        if ((old.mode() & FileAttributes.SETUID_SETGID) != 0) {
-            throw new RefusedException(target + " would lose its setuid or setgid bit");
-        }
-        if (old.uid() != 0 || old.gid() != 0) {
-            request(FXP_SETSTAT, replacement, ATTR_UIDGID, (int) old.uid(), (int) old.gid());
-        }
-        return rename(replacement, target);
-    }
-
     /// Returns whether a path is a regular file: false for a pipe, a device or a socket, which the
     /// REST API reports as files too.
     public boolean isRegularFile(String path) throws IOException {
         return request(FXP_LSTAT, path).read(SftpClient::attributes).type() == FileAttributes.FILE;
     }
 
-    /// Renames a file atomically over another; returns false if that is a mount point.
-    public boolean rename(String from, String to) throws IOException {
-        try {
-            request(FXP_EXTENDED, "posix-rename@openssh.com", from, to);
-            return true;
-        } catch (RefusedException refusal) {
-            if (String.valueOf(refusal.getMessage()).contains("resource busy")) {
-                return false;
-            }
-            throw refusal;
-        }
+    /// Renames a file atomically over another.
+    public void rename(String from, String to) throws IOException {
+        request(FXP_EXTENDED, "posix-rename@openssh.com", from, to);
+    }
+
+    public void makeHardLink(String path, String existing) throws IOException {
+        request(FXP_EXTENDED, "hardlink@openssh.com", existing, path);
     }
 
     /// Returns the attributes of a path, which may be a link; empty if it does not exist.
@@ -161,17 +140,7 @@ public final class SftpClient {
     public void create(String path, InputStream content, FileAttributes wanted) throws IOException {
         try (var file = open(path, FXF_WRITE_CREAT_EXCL)) {
             request(FXP_FSETSTAT, file.handle, ATTR_PERMISSIONS, 0600);
-            long offset = 0;
-            for (var piece = content.readNBytes(PIECE);
-                    piece.length > 0;
-                    piece = content.readNBytes(PIECE)) {
-                send(FXP_WRITE, file.handle, offset, piece);
-                offset += piece.length;
-                if (sent - received == WINDOW) {
-                    confirm();
-                }
-            }
-            confirm();
+            file.write(content, 0, wanted.size());
             change(FXP_FSETSTAT, file.handle, wanted);
         }
     }
@@ -202,16 +171,38 @@ public final class SftpClient {
         }
     }
 
+    /// Opens a file that exists, without truncating it.
+    OpenFile openToWrite(String path) throws IOException {
+        return open(path, FXF_WRITE);
+    }
+
     private OpenFile open(String path, int flags) throws IOException {
         return new OpenFile(
                 request(FXP_OPEN, path, flags, ATTR_PERMISSIONS, 0600).read(SftpClient::bytes));
     }
 
-    private final class OpenFile implements AutoCloseable {
+    final class OpenFile implements AutoCloseable {
         private final byte[] handle;
 
         OpenFile(byte[] handle) {
             this.handle = handle;
+        }
+
+        /// Fills the range from `start` to before `end` from a stream.
+        void write(InputStream content, long start, long end) throws IOException {
+            for (long offset = start; offset < end; offset += PIECE) {
+                var piece = new byte[(int) Math.min(PIECE, end - offset)];
+                new DataInputStream(content).readFully(piece);
+                send(FXP_WRITE, handle, offset, piece);
+                if (sent - received == WINDOW) {
+                    confirm();
+                }
+            }
+            confirm();
+        }
+
+        void truncate(long size) throws IOException {
+            request(FXP_FSETSTAT, handle, ATTR_SIZE, size);
         }
 
         @Override
