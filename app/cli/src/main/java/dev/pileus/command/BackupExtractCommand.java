@@ -144,7 +144,7 @@ final class BackupExtractCommand extends ConsoleCommand {
         var selection = BackupRestoreCommand.selection(project, instance, volume);
         var choice =
                 BackupChoice.of(
-                        backups.location("", invocation),
+                        backups.location(invocation),
                         invocation.directory(),
                         selection,
                         invocation.clock());
@@ -157,6 +157,10 @@ final class BackupExtractCommand extends ConsoleCommand {
                         backup.id(),
                         new Phrase.FullMoment(backup.startedAt()),
                         archive.item().title()));
+        var refusals = choice.refusals(List.of(archive.item()));
+        if (!refusals.isEmpty()) {
+            throw new CommandFailure(refusals.getFirst().sentences());
+        }
         choice.testCautions(List.of(archive.item()))
                 .forEach(caution -> invocation.warn(caution.sentences()));
         choice.remarks().forEach(one -> invocation.warn(one.headline()));

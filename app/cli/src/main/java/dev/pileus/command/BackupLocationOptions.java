@@ -30,7 +30,7 @@ final class BackupLocationOptions {
             names = "--backup",
             paramLabel = "ID",
             description =
-                    "default: restore takes the newest whole archive of each, test the newest backup even if it is incomplete")
+                    "default: the newest whole archive of each instance and volume; one that has failed its test is restored only with this option")
     Optional<String> id = Optional.empty();
 
     @Option(
@@ -39,9 +39,9 @@ final class BackupLocationOptions {
             description = "whose backups to use, if --from has those of several clusters")
     String cluster = "";
 
-    BackupLocation location(String defaultId, Invocation invocation) {
+    BackupLocation location(Invocation invocation) {
         var _ = source(from, invocation);
-        return new BackupLocation(absolute(from, invocation), id.orElse(defaultId), cluster);
+        return new BackupLocation(absolute(from, invocation), id.orElse(""), cluster);
     }
 
     /// Returns the store that an option names. A text that can name none is wrong usage.

@@ -92,7 +92,7 @@ final class BackupRestoreCommand extends ConsoleCommand {
     protected int run(Invocation invocation) throws InterruptedException {
         var request =
                 new RestoreRequest(
-                        backups.location("", invocation),
+                        backups.location(invocation),
                         selection(),
                         new RestoreMapping(pools, networks, members),
                         name.orElse(""),

@@ -18,12 +18,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `pileus backup test`: proves a backup. Asks nothing, since it changes only what it creates.
+/// `pileus backup test`: tests backups. Asks nothing, since it changes only what it creates.
 @Command(
         name = "test",
         description = {
-            "Restores each instance of a backup into a scratch project without networks or host devices, starts it, runs its check, and deletes it again.",
-            "Exits with 0 if all are proven, 1 if one is not, and 4 if the test is refused."
+            "Restores the newest archive of each instance into a scratch project without networks or host devices, starts it, runs its check, and deletes it again.",
+            "Exits with 0 if all pass their check or, without one, start from an archive of one moment, 1 otherwise, and 4 if the test is refused."
         })
 final class BackupTestCommand extends ConsoleCommand {
     @Mixin private final ConnectOptions connect = new ConnectOptions();
@@ -68,14 +68,15 @@ final class BackupTestCommand extends ConsoleCommand {
 
     @Override
     protected int run(Invocation invocation) throws InterruptedException {
-        var proof = new BackupProof(backups.location("latest", invocation), request());
+        var proof = new BackupProof(backups.location(invocation), request());
         // Reports the faults of the folder before it connects.
-        var _ =
-                BackupChoice.of(
+        BackupChoice.of(
                         proof.from(),
                         invocation.directory(),
                         RestoreSelection.EVERYTHING,
-                        invocation.clock());
+                        invocation.clock())
+                .notices()
+                .forEach(invocation::warn);
         try (var cluster = connect.open(invocation)) {
             var facts = ClusterReading.facts(proof, cluster, invocation);
             var plan = Planner.plan(proof, facts);

@@ -116,7 +116,7 @@ abstract class PlanMembershipCommand extends ConsoleCommand {
             options.from = from.orElse("");
             options.cluster = cluster;
             return new MembershipRequest.Replace(
-                    target, from.map(_ -> options.location("", invocation)));
+                    target, from.map(_ -> options.location(invocation)));
         }
     }
 }

@@ -8,6 +8,7 @@ import dev.pileus.model.internal.backup.worth.ProofResult;
 import dev.pileus.model.internal.backup.worth.ProofResult.Verdict;
 import dev.pileus.model.internal.backup.worth.ProofResults;
 import dev.pileus.testkit.ClusterOptions;
+import dev.pileus.testkit.Command;
 import dev.pileus.testkit.DataWorkload;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
@@ -73,7 +74,7 @@ class BackupProofIT {
         db.stopWriting();
         Stream.of(more).forEach(backups::client);
         cluster.client("profile", "set", "default", "user.pileus.backup.test=" + CHECK);
-        backups.complete();
+        var good = backups.complete();
         var before = inventory(backups);
 
         assertThat(test(backups, 0))
@@ -82,10 +83,79 @@ class BackupProofIT {
         assertThat(db.exec("ls", "/mnt/volume")).contains("tree").doesNotContain("tested");
 
         db.corruptDatabase();
-        backups.complete();
+        var bad = backups.complete();
         assertThat(test(backups, 1)).contains("default/db is not proven: started, check failed");
         assertThat(inventory(backups)).isEqualTo(before);
         assertThat(verdicts(backups)).containsExactly(Verdict.CHECK_FAILED, Verdict.PASSED);
+
+        deliversFailedDataOnlyIfNamed(backups, good.id(), bad.id());
+    }
+
+    private void deliversFailedDataOnlyIfNamed(BackupFixture backups, String good, String bad) {
+        var copy = home.resolve("extracted");
+        var from = " --from=" + backups.folder();
+        var restore =
+                "backup restore --instance=db --name=twin --yes --connect=unix:"
+                        + backups.cluster().socket("m1")
+                        + from;
+        var extract = "backup extract --output=" + copy + from;
+        var database = extract + " --instance=db " + DataWorkload.DATABASE;
+        var before = inventory(backups);
+
+        for (var line :
+                List.of(
+                        restore,
+                        database,
+                        extract
+                                + " --volume="
+                                + DataWorkload.of(backups.cluster(), "db").volume()
+                                + " /tree")) {
+            var refused = backups.pileus(line.split(" ", -1));
+            assertThat(refused.status())
+                    .as(refused.toString())
+                    .isEqualTo(line.equals(restore) ? 4 : 1);
+            assertThat(refused.out() + refused.err())
+                    .contains(
+                            bad + " failed its test",
+                            "a good result is " + good,
+                            "--backup " + bad);
+        }
+        assertThat(copy).doesNotExist();
+        assertThat(inventory(backups)).isEqualTo(before);
+
+        assertThat(backups.pileus((restore + " --dry-run --backup=" + bad).split(" ", -1)).status())
+                .isZero();
+        assertThat(backups.pileus((database + " --backup=" + good).split(" ", -1)).status())
+                .isZero();
+        assertThat(Command.of("sqlite3", copy.toString(), "PRAGMA integrity_check").output())
+                .isEqualToIgnoringNewLines("ok");
+    }
+
+    @Test
+    @RealIncus
+    void testsEveryInstanceAndTakesNoStartForAProof() {
+        try (var cluster = IncusCluster.start(ClusterOptions.size(1))) {
+            var backups = privileged(cluster);
+            backups.client("init " + RealCluster.IMAGE + " web");
+            backups.client("init " + RealCluster.IMAGE + " db");
+            var older = backups.complete();
+            backups.complete("web");
+
+            assertThat(test(backups, 0))
+                    .contains(
+                            "default/db: started",
+                            "default/web: started",
+                            "From backup " + older.id(),
+                            "data is not proven");
+
+            backups.client("config set db user.pileus.backup.consistency=snapshot");
+            backups.client("start db");
+            backups.complete("db");
+
+            assertThat(test(backups, 1, "db"))
+                    .contains("Read while running, so a start does not show");
+            assertThat(test(backups, 0, "db", "--command=true")).contains("are proven");
+        }
     }
 
     @Test
@@ -122,9 +192,9 @@ class BackupProofIT {
                             "such as host folders: default/plain.",
                             "Privileged in the backup, but tested unprivileged",
                             "default/uncheckable is not proven: started, check unfinished",
-                            "Only started: 1. Not proven: 3.");
+                            "Only started: 1. Failed or not tested: 3.");
             assertThat(test(backups, 1, "plain", "typo"))
-                    .containsPattern("“typo”.* Only started: 1. Not proven: 0.");
+                    .containsPattern("“typo”.* Only started: 1. Failed or not tested: 0.");
             assertThat(inventory(backups)).isEqualTo(before);
         }
     }

@@ -65,7 +65,25 @@ class BackupProofViewIT {
             inspect(window, "tested");
             assertThat(cluster.client("project", "list", "-f", "csv"))
                     .doesNotContain("pileus-test");
+
+            asksBeforeItRestoresWhatHasFailed(window);
         }
+    }
+
+    /// The first of the copies is the one that has failed.
+    private static void asksBeforeItRestoresWhatHasFailed(LiveConsole window) {
+        window.click("#backup-copies-files");
+        window.awaitSaid("failed its test for default/mail");
+        window.photograph("backups-failed-files");
+        window.click("#files-close");
+        window.click("#backup-copies-link");
+        window.click("#wizard-next");
+        window.awaitClickable("#restore-failed");
+        assertThat(window.node("#wizard-next").isDisabled()).isTrue();
+        inspect(window, "failed-restore");
+        window.click("#restore-failed");
+        window.click("#wizard-next");
+        window.awaitClickable("#plan-run");
     }
 
     private static void runPlan(LiveConsole window, String outcome) {

@@ -69,7 +69,7 @@ class BackupResticIT {
             window.dismissNotices();
             window.click("#backup-test");
             window.click("#wizard-next");
-            runPlan(window, "Only started: 1. Not proven: 0.");
+            runPlan(window, "Only started: 1. Failed or not tested: 0.");
             cluster.client("delete", "web");
             window.click("#backup-restore");
             window.click("#wizard-next");

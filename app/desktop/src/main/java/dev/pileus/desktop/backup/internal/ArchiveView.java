@@ -152,7 +152,7 @@ final class ArchiveView {
         Widgets.show(putBack, hasTarget);
         var known = kept.filter(index -> copy.equals(copyOf(index.source())));
         if (known.isPresent()) {
-            show(known.get());
+            show(known.get(), cancelled);
             return;
         }
         kept = Optional.empty();
@@ -190,14 +190,27 @@ final class ArchiveView {
                         FileIndex.scan(
                                 archive,
                                 line.progress(item.title(), OptionalLong.of(item.bytes()))),
-                this::show,
+                index -> show(index, cancelled),
                 browser::failed,
                 cancelled);
     }
 
-    private void show(FileIndex index) {
+    /// Shows the files, below a warning if the archive has failed its test.
+    private void show(FileIndex index, Runnable cancelled) {
         kept = Optional.of(index);
-        browser.source().set(Optional.of(new BackupFileSource(index, browser.line())));
+        var configuration = context.plans().sources().book().directory();
+        browser.line()
+                .read(
+                        reading,
+                        () -> index.source().failedTests(configuration),
+                        failures -> {
+                            failures.forEach(failure ->
+                                    mark.getChildren().add(RemarkBox.of(failure, messages)));
+                            browser.source()
+                                    .set(Optional.of(new BackupFileSource(index, browser.line())));
+                        },
+                        browser::failed,
+                        cancelled);
     }
 
     private void restore(ItemArchive archive) {
@@ -222,12 +235,12 @@ final class ArchiveView {
                         instance,
                         paths);
         var image = context.image();
-        var server = context.server();
+        var sources = context.plans().sources();
         var line = browser.line();
         line.say(Phrase.of("putback.comparing"));
         line.read(
                 context.lifetime(),
-                () -> PlanFacts.of(image, "").with(request, request.read(index, server, image)),
+                () -> PlanFacts.of(image, "").with(request, request.read(index, sources, image)),
                 facts -> {
                     line.say(Phrase.verbatim(""));
                     context.shell().unfinished().reveal();

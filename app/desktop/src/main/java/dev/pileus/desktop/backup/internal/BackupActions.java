@@ -9,6 +9,7 @@ import dev.pileus.desktop.wizards.WizardDialog;
 import dev.pileus.model.internal.backup.job.BackupJob;
 import dev.pileus.model.internal.backup.job.BackupSetup;
 import dev.pileus.model.internal.backup.job.BackupStatus;
+import dev.pileus.model.internal.backup.restore.BackupLocation;
 import dev.pileus.model.internal.backup.run.Consistency;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupScope;
@@ -35,7 +36,15 @@ record BackupActions(ClusterContext context, BackupBrowser browser, BackupJob jo
                 global(
                         "backups.do.test",
                         () -> true,
-                        () -> browser.current().ifPresentOrElse(this::test, this::chooseBackup)));
+                        () ->
+                                browser.current()
+                                        .ifPresentOrElse(
+                                                browser.shown().getValue()
+                                                                instanceof
+                                                                BackupBrowser.Shown.Opened
+                                                        ? this::test
+                                                        : this::testNewest,
+                                                this::chooseBackup)));
         context.offer(global("backups.do.prune", () -> browser.folder().isPresent(), this::prune));
         context.offer(
                 global(
@@ -94,8 +103,23 @@ record BackupActions(ClusterContext context, BackupBrowser browser, BackupJob jo
     }
 
     void test(BackupSummary backup) {
+        var taken = new Phrase.FullMoment(backup.startedAt());
+        test(
+                BackupLocation.of(backup.store(), backup.name()),
+                Phrase.of("proof.detail", taken, backup.cluster()));
+    }
+
+    /// Tests the newest archive of each instance, of the cluster that has the newest backup.
+    private void testNewest(BackupSummary newest) {
+        test(
+                new BackupLocation(browser.folder().orElseThrow(), "", newest.certificate()),
+                Phrase.of("proof.detail.newest", newest.cluster()));
+    }
+
+    private void test(BackupLocation from, Phrase detail) {
         context.<Proposal>ask(
-                done -> new ProofWorkflow(context, backup, browser::read, done), this::propose);
+                done -> new ProofWorkflow(context, from, detail, browser::read, done),
+                this::propose);
     }
 
     private Action global(String key, BooleanSupplier applies, Runnable run) {

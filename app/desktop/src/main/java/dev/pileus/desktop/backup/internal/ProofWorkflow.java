@@ -10,7 +10,6 @@ import dev.pileus.model.internal.backup.proof.BackupProof;
 import dev.pileus.model.internal.backup.proof.ProofRequest;
 import dev.pileus.model.internal.backup.restore.BackupLocation;
 import dev.pileus.model.internal.backup.store.BackupScope;
-import dev.pileus.model.internal.backup.worth.BackupSummary;
 import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
@@ -24,22 +23,28 @@ import javafx.beans.property.StringProperty;
 final class ProofWorkflow extends FormWorkflow {
     private final ClusterContext context;
 
-    private final BackupSummary backup;
+    private final BackupLocation from;
+    private final Phrase detail;
     private final Runnable tested;
     private final Consumer<Proposal> finished;
     private final StringProperty names = new SimpleStringProperty("");
     private final StringProperty command = new SimpleStringProperty("");
     private final BooleanProperty privileged = new SimpleBooleanProperty();
 
+    /// Creates the form.
+    ///
+    /// @param detail says which archives `from` names
     ProofWorkflow(
             ClusterContext context,
-            BackupSummary backup,
+            BackupLocation from,
+            Phrase detail,
             Runnable tested,
             Consumer<Proposal> finished) {
         super(context.tasks(), Phrase.of("proof.title"), Phrase.of("wizard.plan"));
         this.context = context;
 
-        this.backup = backup;
+        this.from = from;
+        this.detail = detail;
         this.tested = tested;
         this.finished = finished;
         watch(List.of(names, command, privileged));
@@ -47,8 +52,7 @@ final class ProofWorkflow extends FormWorkflow {
 
     @Override
     protected void fill(Form form) {
-        var taken = new Phrase.FullMoment(backup.startedAt());
-        form.explanation(Phrase.of("proof.detail", taken, backup.cluster()))
+        form.explanation(detail)
                 .section(Phrase.of("proof.names"))
                 .text("proof-names", names, Phrase.of("backups.scope.names.prompt"))
                 .section(Phrase.of("proof.command"))
@@ -72,7 +76,7 @@ final class ProofWorkflow extends FormWorkflow {
                         "",
                         "",
                         privileged.get());
-        var request = new BackupProof(BackupLocation.of(backup.store(), backup.name()), options);
+        var request = new BackupProof(from, options);
         var image = context.image();
         var sources = context.plans().sources();
         await(

@@ -4,6 +4,7 @@ import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.context.RequestReader;
 import dev.pileus.desktop.plan.Proposal;
+import dev.pileus.desktop.plan.RemarkBox;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.Note;
 import dev.pileus.desktop.wizards.WizardWorkflow;
@@ -19,6 +20,7 @@ import dev.pileus.model.internal.backup.store.SavedSettings;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,6 +50,7 @@ final class RestoreWorkflow extends WizardWorkflow<RestoreWorkflow.Page> {
     private final StringProperty name = new SimpleStringProperty("");
     private final BooleanProperty starts = new SimpleBooleanProperty();
     private final BooleanProperty settings = new SimpleBooleanProperty();
+    private final BooleanProperty acceptsFailure = new SimpleBooleanProperty();
     private final MappingInputs mapping = new MappingInputs();
 
     private enum Extent {
@@ -60,7 +63,7 @@ final class RestoreWorkflow extends WizardWorkflow<RestoreWorkflow.Page> {
     sealed interface Page {
         record What() implements Page {}
 
-        record Where(List<MappingChoice> choices) implements Page {}
+        record Where(List<MappingChoice> choices, List<Remark> failedTests) implements Page {}
     }
 
     /// Creates the wizard.
@@ -82,7 +85,7 @@ final class RestoreWorkflow extends WizardWorkflow<RestoreWorkflow.Page> {
                 item.map(BackupItem::project).or(() -> projects.stream().findFirst()).orElse(""));
         item.map(saved -> RestoreNames.propose(saved, context.image())).ifPresent(name::set);
         extent.set(item.isPresent() ? Extent.ITEM : Extent.EVERYTHING);
-        watch(List.of(extent, project, name, starts, settings));
+        watch(List.of(extent, project, name, starts, settings, acceptsFailure));
     }
 
     @Override
@@ -105,7 +108,13 @@ final class RestoreWorkflow extends WizardWorkflow<RestoreWorkflow.Page> {
         var form = new Form(messages, shown);
         switch (page) {
             case Page.What _ -> fillSelection(form);
-            case Page.Where(var choices) -> mapping.addTo(form, choices);
+            case Page.Where(var choices, var failedTests) -> {
+                failedTests.forEach(failure -> form.block(RemarkBox.of(failure, messages)));
+                if (!failedTests.isEmpty()) {
+                    form.tick("restore-failed", Phrase.of("proof.accept"), acceptsFailure);
+                }
+                mapping.addTo(form, choices);
+            }
         }
         return form.node();
     }
@@ -194,7 +203,9 @@ final class RestoreWorkflow extends WizardWorkflow<RestoreWorkflow.Page> {
 
     @Override
     protected boolean isComplete(Page page) {
-        return selection().isPresent();
+        return page instanceof Page.Where where
+                ? where.failedTests().isEmpty() || acceptsFailure.get()
+                : selection().isPresent();
     }
 
     @Override
@@ -208,15 +219,18 @@ final class RestoreWorkflow extends WizardWorkflow<RestoreWorkflow.Page> {
             case Page.What _ ->
                     await(
                             waiting,
-                            () ->
-                                    RestorePlanner.read(
-                                                    from,
-                                                    selection,
-                                                    reader.sources(),
-                                                    reader.image())
-                                            .choices(selection),
-                            choices -> show(new Page.Where(choices)));
-            case Page.Where(var choices) -> {
+                            () -> {
+                                var planner =
+                                        RestorePlanner.read(
+                                                from, selection, reader.sources(), reader.image());
+                                return new Page.Where(
+                                        planner.choices(selection), planner.failedTests(selection));
+                            },
+                            where -> {
+                                acceptsFailure.set(false);
+                                show(where);
+                            });
+            case Page.Where(var choices, var _) -> {
                 boolean whole = settings.get() && extent.get() == Extent.EVERYTHING;
                 var request =
                         new RestoreRequest(

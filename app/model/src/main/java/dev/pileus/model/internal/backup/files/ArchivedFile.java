@@ -1,6 +1,8 @@
 package dev.pileus.model.internal.backup.files;
 
 import java.time.Instant;
+import java.util.Collections;
+import java.util.Set;
 
 /// One entry of a [FileIndex].
 ///
@@ -9,7 +11,7 @@ import java.time.Instant;
 /// @param mode the permissions, with the set-ID and sticky bits
 /// @param uid as the instance sees it, like `gid`
 /// @param target of a `LINK`; for a `MOUNT`, `POOL/VOLUME` or the source on the host
-/// @param hasAttributes whether it has extended attributes, ACLs or capabilities
+/// @param attributes the names of its extended attributes, which include ACLs and capabilities
 public record ArchivedFile(
         String path,
         Type type,
@@ -19,7 +21,9 @@ public record ArchivedFile(
         long gid,
         Instant modified,
         String target,
-        boolean hasAttributes) {
+        Set<String> attributes) {
+    private static final Set<String> ACL = Set.of("system.posix_acl_access", "SCHILY.acl.access");
+
     /// The kinds of entry. A hard link has that of its file.
     public enum Type {
         FOLDER,
@@ -29,6 +33,14 @@ public record ArchivedFile(
         MOUNT,
         /// A device, a pipe, or a hard link to something that is no file of the instance or volume.
         SPECIAL
+    }
+
+    /// Returns the mode for a copy that does not get its ACL. The group's bits are then the ACL's
+    /// mask, and the ACL may have locked users out, so only the owner gains rights.
+    ///
+    /// @param present the mode of the file that is overwritten; 0 for a new one
+    public int safeMode(int present) {
+        return Collections.disjoint(attributes, ACL) ? mode : mode & (07700 | present);
     }
 
     /// Returns the last part of the path; empty for the root.

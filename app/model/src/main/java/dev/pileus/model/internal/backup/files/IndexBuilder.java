@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// Collects the entries of an archive into the tree of its live files. As in unpacking, a later
 /// entry replaces an earlier one, and no name leads through a link.
@@ -78,7 +79,7 @@ final class IndexBuilder implements ArchivePass.Visitor {
                                 file.modified(),
                                 Instant.MIN.getEpochSecond(),
                                 Instant.MAX.getEpochSecond()),
-                        !file.attributes().isEmpty());
+                        Set.copyOf(file.attributes().keySet()));
         node.status = statuses.computeIfAbsent(status, same -> same);
         node.size = entry.size();
         node.number = number;

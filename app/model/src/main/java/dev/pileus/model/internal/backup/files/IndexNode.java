@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// An entry in the tree of a [FileIndex], in about 100 bytes: it has no path, and keeps its name as
@@ -34,9 +35,9 @@ final class IndexNode {
     int number;
 
     /// What many entries have in common, and therefore share.
-    record Status(int mode, long uid, long gid, long modified, boolean hasAttributes) {
+    record Status(int mode, long uid, long gid, long modified, Set<String> attributes) {
         /// That of a folder which the archive names only in other paths.
-        static final Status IMPLIED = new Status(0755, 0, 0, 0, false);
+        static final Status IMPLIED = new Status(0755, 0, 0, 0, Set.of());
     }
 
     IndexNode(byte[] name, ArchivedFile.Type type) {
@@ -83,7 +84,7 @@ final class IndexNode {
                 status.gid(),
                 Instant.ofEpochSecond(status.modified()),
                 target,
-                status.hasAttributes());
+                status.attributes());
     }
 
     /// Decodes a name without loss; see [ArchivedFile#path].

@@ -8,8 +8,10 @@ import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.Capture;
 import dev.pileus.model.internal.backup.store.ItemTitles;
 import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.internal.backup.worth.BackupWorth;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -65,6 +67,13 @@ public record ItemArchive(StoredBackup backup, BackupItem item) {
                         item.name() + "-restored")
                 .map(ShellWords::forTerminal)
                 .collect(Collectors.joining(" ", "pileus backup restore ", ""));
+    }
+
+    /// Returns a caution if it has failed its test; blocks.
+    ///
+    /// @param configuration the console's configuration directory
+    public List<Remark> failedTests(Path configuration) {
+        return BackupWorth.read(configuration, backup.store()).failures(backup, List.of(item));
     }
 
     /// Returns what may be wrong with its files although the checksum matches.

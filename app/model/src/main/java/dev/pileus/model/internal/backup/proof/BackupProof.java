@@ -5,6 +5,7 @@ import dev.pileus.model.internal.backup.restore.BackupChoice;
 import dev.pileus.model.internal.backup.restore.BackupLocation;
 import dev.pileus.model.internal.backup.restore.KeyTranslation;
 import dev.pileus.model.internal.backup.restore.MemberUpload;
+import dev.pileus.model.internal.backup.restore.RestoreSelection;
 import dev.pileus.model.internal.backup.restore.TargetCheck;
 import dev.pileus.model.internal.backup.store.FolderRequest;
 import dev.pileus.model.internal.planning.Footprint;
@@ -15,7 +16,7 @@ import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Subject;
 import java.util.HashMap;
 
-/// A request to test a backup in one cluster.
+/// A request to test the archives that a restore would take, in one cluster.
 @JsonTypeName("backup-proof")
 public record BackupProof(BackupLocation from, ProofRequest options)
         implements FolderRequest<ProofPlan> {
@@ -33,8 +34,13 @@ public record BackupProof(BackupLocation from, ProofRequest options)
 
     @Override
     public ProofPlan read(Sources sources, ClusterImage image) {
-        var backup = BackupChoice.find(from, sources);
-        var origin = backup.requireManifest().cluster();
+        var choice =
+                BackupChoice.of(
+                        from,
+                        sources.book().directory(),
+                        RestoreSelection.EVERYTHING,
+                        sources.clock());
+        var origin = choice.backup().requireManifest().cluster();
         var server = sources.connection().api();
         var owner =
                 ScratchOwner.of(
@@ -43,8 +49,8 @@ public record BackupProof(BackupLocation from, ProofRequest options)
         var ways = new HashMap<String, MemberUpload>();
         var planner =
                 new TrialPlanner(
-                        backup,
-                        backup.definitions().projects(),
+                        choice,
+                        choice.definitions().projects(),
                         options,
                         owner.newProject(),
                         image,

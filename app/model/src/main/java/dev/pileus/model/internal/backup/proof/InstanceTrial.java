@@ -11,10 +11,10 @@ import dev.pileus.client.ClientException;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.backup.restore.ArchiveImport;
+import dev.pileus.model.internal.backup.restore.BackupChoice;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupVerifier;
 import dev.pileus.model.internal.backup.store.StoreException;
-import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.backup.worth.ProofResult.Verdict;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.internal.instances.StartLog;
@@ -53,7 +53,7 @@ record InstanceTrial(
     private static final Duration START = Duration.ofHours(1);
     private static final Retry POLL = Retry.every(Duration.ofMillis(500));
 
-    /// A verdict with its reason, which is empty for a proven instance.
+    /// A verdict with its reason, which is empty for an instance that has worked.
     record Ending(Verdict verdict, Phrase reason) {}
 
     Optional<Phrase> obstacle() {
@@ -63,14 +63,21 @@ record InstanceTrial(
                 .findFirst();
     }
 
+    /// Returns whether its data may be corrupt, and no command would show that. A readiness command
+    /// need not read the data.
+    boolean needsCheck() {
+        return (command.isEmpty() || readiness.isPresent())
+                && !imports.keySet().stream().allMatch(archive -> archive.capture().isOneMoment());
+    }
+
     /// Restores, starts and checks the instance; blocks. Failures are verdicts.
     ///
     /// @throws StoreException if the store cannot be used, which says nothing about the backup
-    Ending run(StepContext context, StoredBackup backup, Duration limit) {
+    Ending run(StepContext context, BackupChoice choice, Duration limit) {
         var server = context.server();
         var reached = Verdict.NOT_RESTORED;
         try {
-            restore(context, backup);
+            restore(context, choice);
             reached = Verdict.NOT_RUNNING;
             long pid = start(context, limit);
             if (command.isEmpty() && readiness.isEmpty()) {
@@ -90,7 +97,7 @@ record InstanceTrial(
                         result.failure().get());
             }
             running(context, pid);
-            return new Ending(Verdict.PASSED, Phrase.verbatim(""));
+            return new Ending(needsCheck() ? Verdict.STARTED : Verdict.PASSED, Phrase.verbatim(""));
         } catch (StoreException unusable) {
             throw unusable;
         } catch (ClientException | FailedException | UncheckedIOException e) {
@@ -110,12 +117,13 @@ record InstanceTrial(
                 && !Flags.isOn(definition.setting(Isolation.PRIVILEGED));
     }
 
-    private void restore(StepContext context, StoredBackup backup) {
+    private void restore(StepContext context, BackupChoice choice) {
         obstacle()
                 .ifPresent(why -> {
                     throw new FailedException(why);
                 });
         for (var archive : imports.keySet()) {
+            var backup = choice.backupOf(archive);
             BackupVerifier.verify(
                             backup,
                             archive,

@@ -92,9 +92,9 @@ public record NewestCopy(
         }
         var last = shownTest();
         var text = Phrase.of("proof.last", new Phrase.Day(last.testedAt()), last.verdict().words());
-        if (!last.verdict().isProven()) {
+        if (!last.verdict().hasWorked()) {
             return tests.stream()
-                    .filter(one -> one.verdict().isProven())
+                    .filter(one -> one.verdict() == ProofResult.Verdict.PASSED)
                     .findFirst()
                     .map(one ->
                             Phrase.of("proof.last.proven", text, new Phrase.Day(one.testedAt())))

@@ -5,6 +5,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.internal.backup.restore.BackupChoice;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupOmission;
 import dev.pileus.model.internal.backup.store.ItemTitles;
@@ -17,19 +18,25 @@ import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Tests the instances of a backup. Succeeds only if all that was asked for is proven, and nothing
-/// is left behind.
+/// Tests the chosen archives of instances. Succeeds only if all that was asked for has passed its
+/// check or has started from an archive of one moment, and nothing is left behind.
 public final class ProofPlan implements PlannedChange, Identifying {
     private static final int NAMED = 10;
 
-    private final StoredBackup backup;
+    private final BackupChoice choice;
+
+    /// Those that hold the tested instances, the newest first; at least one.
+    private final List<StoredBackup> backups;
+
     private final ProofRequest request;
     private final ScratchOwner owner;
     private final ScratchProject project;
@@ -41,29 +48,42 @@ public final class ProofPlan implements PlannedChange, Identifying {
     ProofPlan(TrialPlanner planner, ScratchOwner owner, InstantSource time) {
         this.owner = owner;
         this.time = time;
-        backup = planner.backup();
+        choice = planner.choice();
         request = planner.request();
         project = planner.project();
         trials =
-                backup.items().stream()
+                choice.items().stream()
                         .filter(one -> one.kind() == BackupItem.Kind.INSTANCE)
                         .filter(one -> request.scope().includes(one.project(), one.name()))
                         .map(planner::plan)
                         .toList();
+        var byName = new TreeMap<String, StoredBackup>(Comparator.reverseOrder());
+        trials.stream()
+                .map(trial -> choice.backupOf(trial.item()))
+                .forEach(backup -> byName.put(backup.name(), backup));
+        backups = trials.isEmpty() ? List.of(choice.backup()) : List.copyOf(byName.values());
         obstacles =
                 trials.isEmpty()
-                        ? List.of(Remark.danger("proof.none", backup.id()))
+                        ? List.of(Remark.danger("proof.none", ids()))
                         : planner.obstacles();
+    }
+
+    private List<BackupItem> items() {
+        return trials.stream().map(InstanceTrial::item).toList();
+    }
+
+    private Phrase ids() {
+        return Phrase.firstOf(backups.stream().map(StoredBackup::id).toList(), 3, ", ");
     }
 
     @Override
     public PlanSheet sheet(Messages messages) {
         return new PlanSheet(
-                messages.text("proof.plan.title", backup.id()),
+                messages.text(Phrase.of("proof.plan.title", ids())),
                 messages.text(
                         Phrase.of(
                                 "proof.plan.subtitle",
-                                new Phrase.FullMoment(backup.startedAt()),
+                                new Phrase.FullMoment(backups.getFirst().startedAt()),
                                 project.name())),
                 List.of(),
                 List.of(
@@ -96,7 +116,7 @@ public final class ProofPlan implements PlannedChange, Identifying {
 
     @Override
     public List<String> identities() {
-        return List.of(backup.identity());
+        return backups.stream().map(StoredBackup::identity).toList();
     }
 
     @Override
@@ -107,6 +127,9 @@ public final class ProofPlan implements PlannedChange, Identifying {
     @Override
     public List<Remark> cautions() {
         var all = new ArrayList<>(gaps());
+        if (backups.size() > 1) {
+            all.addAll(choice.origins(items()));
+        }
         trials.stream()
                 .flatMap(trial -> trial.findings().stream())
                 .filter(one -> one.tone() != Tone.DANGER)
@@ -121,7 +144,10 @@ public final class ProofPlan implements PlannedChange, Identifying {
                 all,
                 "proof.note.disks",
                 one -> disks(one.source()) > disks(one.definition()) && one.obstacle().isEmpty());
-        note(all, "proof.note.unchecked", one -> one.command().isEmpty());
+        note(
+                all,
+                "proof.note.unchecked",
+                trial -> trial.command().isEmpty() && !trial.needsCheck());
         note(all, "proof.note.readiness", one -> one.readiness().isPresent());
         var used =
                 trials.stream()
@@ -129,7 +155,7 @@ public final class ProofPlan implements PlannedChange, Identifying {
                         .map(BackupItem::label)
                         .collect(Collectors.toSet());
         var unused =
-                backup.items().stream()
+                choice.items().stream()
                         .map(BackupItem::label)
                         .filter(one -> !used.contains(one))
                         .toList();
@@ -156,10 +182,10 @@ public final class ProofPlan implements PlannedChange, Identifying {
         }
     }
 
-    /// Returns what was asked for and is not in the backup.
+    /// Returns what was asked for and cannot succeed, whatever its trial shows.
     private List<Remark> gaps() {
         var scope = request.scope();
-        var items = trials.stream().map(InstanceTrial::item).toList();
+        var items = items();
         var absent =
                 Stream.concat(
                         scope.names().stream()
@@ -170,19 +196,43 @@ public final class ProofPlan implements PlannedChange, Identifying {
                                         items.stream()
                                                 .noneMatch(one -> one.project().equals(name))));
         var faults =
-                backup.manifest().orElseThrow().omissions().stream()
+                choice.omissions().stream()
                         .filter(one -> one.reason().isFault() && mayConcern(one))
                         .toList();
         var damage =
-                backup.problems().stream()
+                choice.backup().problems().stream()
                         .filter(_ -> scope.isEverything())
                         .map(problem -> new Remark(Tone.DANGER, problem));
         return Stream.of(
                         absent.map(name -> Remark.danger("proof.absent", name)),
                         damage,
+                        items.stream().flatMap(this::missed),
+                        unchecked().stream(),
                         BackupOmission.remarks(faults).stream())
                 .flatMap(Function.identity())
                 .toList();
+    }
+
+    private Stream<Remark> missed(BackupItem item) {
+        return choice.missedBy(item).stream()
+                .limit(1)
+                .map(newer ->
+                        Remark.danger(
+                                "proof.missed",
+                                item.label(),
+                                newer.id(),
+                                choice.backupOf(item).id()));
+    }
+
+    private Optional<Remark> unchecked() {
+        var labels =
+                trials.stream()
+                        .filter(InstanceTrial::needsCheck)
+                        .map(trial -> trial.item().label())
+                        .toList();
+        var headline = Phrase.of("proof.needsCheck", Phrase.firstOf(labels, NAMED, ", "));
+        return Optional.of(new Remark(Tone.DANGER, headline, Phrase.of("proof.needsCheck.remedy")))
+                .filter(_ -> !labels.isEmpty());
     }
 
     /// Returns whether an omission may hide a selected instance. One without a label may hide any.
@@ -214,14 +264,14 @@ public final class ProofPlan implements PlannedChange, Identifying {
 
     @Override
     public Optional<Phrase> activity() {
-        return Optional.of(Phrase.of("proof.plan.activity", backup.id()));
+        return Optional.of(Phrase.of("proof.plan.activity", ids()));
     }
 
     @Override
     public Outcome run(PlanRunner.Permit permit, Progress progress) {
         var outcome =
-                new ProofRun(StepContext.of(permit, progress), progress, backup, project, time)
-                        .run(owner, trials, request.limit(), gaps());
+                new ProofRun(StepContext.of(permit, progress), progress, choice, project, time)
+                        .run(owner, trials, request.limit(), gaps(), ids());
         ended.run();
         return outcome;
     }

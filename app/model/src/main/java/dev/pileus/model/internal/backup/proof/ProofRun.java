@@ -7,6 +7,7 @@ import dev.pileus.model.change.PlanSheet.State;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.internal.backup.restore.BackupChoice;
 import dev.pileus.model.internal.backup.store.BackupNames;
 import dev.pileus.model.internal.backup.store.StoreException;
 import dev.pileus.model.internal.backup.store.StoredBackup;
@@ -37,44 +38,51 @@ final class ProofRun {
     private final StepContext context;
     private final ServerApi server;
     private final Progress progress;
-    private final StoredBackup backup;
+    private final BackupChoice choice;
     private final ScratchProject project;
     private final InstantSource time;
     private final Map<Object, State> states = new HashMap<>();
     private final List<Remark> remarks = new ArrayList<>();
     private final List<Verdict> verdicts = new ArrayList<>();
 
+    /// The backups that have got a verdict, by name.
+    private final Map<String, StoredBackup> tested = new HashMap<>();
+
     ProofRun(
             StepContext context,
             Progress progress,
-            StoredBackup backup,
+            BackupChoice choice,
             ScratchProject project,
             InstantSource time) {
         this.context = context;
         this.server = context.server();
         this.progress = progress;
-        this.backup = backup;
+        this.choice = choice;
         this.project = project;
         this.time = time;
     }
 
     /// Blocks until the scratch project is removed.
     ///
-    /// @param gaps what was asked for and has no trial
-    Outcome run(ScratchOwner owner, List<InstanceTrial> trials, Duration limit, List<Remark> gaps) {
+    /// @param gaps what prevents a success
+    /// @param ids names the backups
+    Outcome run(
+            ScratchOwner owner,
+            List<InstanceTrial> trials,
+            Duration limit,
+            List<Remark> gaps,
+            Phrase ids) {
         try (var _ = owner.lock();
-                var _ = backup.hold()) {
+                var _ = choice.backup().hold()) {
             removeOwnProjects();
-            var results = ProofResults.of(owner.configuration(), backup.store());
+            var results = ProofResults.of(owner.configuration(), choice.backup().store());
             // Fails before the first import if no verdict could be stored.
             var _ = results.read();
             try {
                 project.create(server);
                 runAll(trials, limit, results);
             } finally {
-                if (!verdicts.isEmpty()) {
-                    results.publish(backup).ifPresent(remarks::add);
-                }
+                tested.values().forEach(backup -> results.publish(backup).ifPresent(remarks::add));
                 removeOwnProjects();
             }
         } catch (ClientException | FailedException e) {
@@ -83,25 +91,26 @@ final class ProofRun {
         remarks.addAll(gaps);
         int passed = Collections.frequency(verdicts, Verdict.PASSED);
         int started = Collections.frequency(verdicts, Verdict.STARTED);
-        boolean proven = passed + started == trials.size();
+        boolean worked = passed + started == trials.size();
         var fault = remarks.stream().filter(remark -> remark.tone() == Tone.DANGER).findFirst();
-        boolean done = proven && fault.isEmpty();
+        boolean done = worked && fault.isEmpty();
         if (done) {
             context.readBack()
                     .found(ResultFinding.holds(Phrase.of("proof.readback", trials.size())));
         }
         Phrase counts =
                 Phrase.of("proof.counts", passed, started, trials.size() - passed - started);
-        if (proven && !done) {
+        if (worked && !done) {
             // The counts alone would read as a pass.
             counts = new Phrase.Joined(" ", List.of(fault.orElseThrow().headline(), counts));
         }
         boolean unfinished = verdicts.size() < trials.size() && passed + started == verdicts.size();
         var failure = unfinished ? "proof.unfinished" : "proof.failed";
+        var success = started == 0 ? "proof.done" : "proof.done.started";
         remarks.addFirst(
                 new Remark(
                         done ? Tone.OK : Tone.DANGER,
-                        Phrase.of(done ? "proof.done" : failure, backup.id()),
+                        Phrase.of(done ? success : failure, ids),
                         counts));
         return new Outcome(done, remarks.stream().distinct().toList(), states, Optional.empty());
     }
@@ -110,6 +119,7 @@ final class ProofRun {
         var isStored = storedBackups();
         for (var trial : trials) {
             var label = trial.item().label();
+            var backup = choice.backupOf(trial.item());
             int index = verdicts.size();
             DoubleConsumer share =
                     part -> {
@@ -119,9 +129,9 @@ final class ProofRun {
                     };
             share.accept(0);
             tell(label, new State(Phrase.of("plan.stage.running"), Tone.OK));
-            var ending = trial.run(context.withShare(share), backup, limit);
+            var ending = trial.run(context.withShare(share), choice, limit);
             var verdict = ending.verdict();
-            if (!verdict.isProven()) {
+            if (!verdict.hasWorked()) {
                 // A cancelled test says nothing about the backup.
                 requireNotStopped();
                 remarks.add(
@@ -131,6 +141,7 @@ final class ProofRun {
                                 ending.reason()));
             }
             verdicts.add(verdict);
+            tested.put(backup.name(), backup);
             tell(label, new State(verdict.words(), verdict.tone()));
             results.add(
                     new ProofResult(
@@ -147,7 +158,7 @@ final class ProofRun {
     /// can be later, since it follows the taken ones.
     private Predicate<Instant> storedBackups() {
         try {
-            var ids = new TreeSet<>(backup.store().names());
+            var ids = new TreeSet<>(choice.backup().store().names());
             return start ->
                     !ids.subSet(
                                     BackupNames.ID.format(start),

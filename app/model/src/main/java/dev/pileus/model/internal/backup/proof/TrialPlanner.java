@@ -6,6 +6,7 @@ import dev.pileus.api.Project;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.exports.ImportPlan;
 import dev.pileus.model.internal.backup.restore.ArchiveImport;
+import dev.pileus.model.internal.backup.restore.BackupChoice;
 import dev.pileus.model.internal.backup.restore.ConfigRewrite;
 import dev.pileus.model.internal.backup.restore.DeviceReferences;
 import dev.pileus.model.internal.backup.restore.ImportLimits;
@@ -17,7 +18,6 @@ import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupManifest;
 import dev.pileus.model.internal.backup.store.BackupOmission;
 import dev.pileus.model.internal.backup.store.ItemTitles;
-import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.readiness.ReadinessCheck;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.store.ClusterImage;
@@ -43,7 +43,7 @@ import java.util.stream.Stream;
 /// @param space see [TargetCheck#standaloneSpace]
 /// @param ways tells how an archive reaches a member that is online
 record TrialPlanner(
-        StoredBackup backup,
+        BackupChoice choice,
         List<Project> saved,
         ProofRequest request,
         ScratchProject project,
@@ -97,7 +97,9 @@ record TrialPlanner(
                                             content(volume.get())))
                             .ifPresent(found::addAll);
                     imports.put(
-                            volume.get(), ArchiveImport.ofVolume(backup.file(volume.get()), place));
+                            volume.get(),
+                            ArchiveImport.ofVolume(
+                                    choice.backupOf(volume.get()).file(volume.get()), place));
                 }
                 var within = device.get("source").substring(device.volume().length());
                 mapped.put(
@@ -115,9 +117,11 @@ record TrialPlanner(
                 && ways.apply(target.member()) == MemberUpload.CERTIFICATE) {
             found.add(Remark.neutral("restore.note.certificate", item.label()));
         }
-        imports.put(item, ArchiveImport.ofReplaced(backup.file(item), target, definition));
+        imports.put(
+                item,
+                ArchiveImport.ofReplaced(choice.backupOf(item).file(item), target, definition));
         imports.keySet().stream()
-                .filter(backup.manifest().orElseThrow()::mayLackFiles)
+                .filter(archive -> choice.backupOf(archive).requireManifest().mayLackFiles(archive))
                 .forEach(one ->
                         found.add(Remark.danger("proof.lacksFiles", ItemTitles.of(one.label()))));
         var command =
@@ -184,14 +188,14 @@ record TrialPlanner(
 
     private Optional<BackupItem> volume(BackupItem user, DeviceReferences device) {
         var labels = labels(user, device);
-        return backup.items().stream()
+        return choice.items().stream()
                 .filter(one -> one.kind() == BackupItem.Kind.VOLUME && labels.contains(one.label()))
                 .findFirst();
     }
 
     private boolean isUnexportedIso(BackupItem user, DeviceReferences device) {
         var labels = labels(user, device);
-        return backup.manifest().orElseThrow().omissions().stream()
+        return choice.backupOf(user).requireManifest().omissions().stream()
                 .anyMatch(one ->
                         one.reason() == BackupOmission.Reason.ISO
                                 && labels.contains(one.subject()));

@@ -46,7 +46,12 @@ record FileComparison(List<ArchivedFile> parents, List<ArchivedFile> chosen, Lis
     }
 
     /// An entry with what the instance has in its place.
-    record Change(ArchivedFile file, Action action, Optional<FileAttributes> now) {}
+    record Change(ArchivedFile file, Action action, Optional<FileAttributes> now) {
+        /// Returns whether it gets fewer rights than it had, for lack of its ACL.
+        boolean isNarrowed() {
+            return action.writes() && wanted(file, now).permissions() != file.mode();
+        }
+    }
 
     /// Reads the attributes of a path without following a link at its end.
     interface Lookup {
@@ -116,9 +121,15 @@ record FileComparison(List<ArchivedFile> parents, List<ArchivedFile> chosen, Lis
                 file.size(), file.uid(), file.gid(), type | file.mode(), file.modified());
     }
 
+    /// Returns the attributes that an entry is given, in place of those that the instance has.
+    static FileAttributes wanted(ArchivedFile file, Optional<FileAttributes> now) {
+        return attributes(file)
+                .withPermissions(file.safeMode(now.map(FileAttributes::permissions).orElse(0)));
+    }
+
     static boolean hasOwnerAndMode(ArchivedFile file, FileAttributes now) {
         return now.uid() == file.uid()
                 && now.gid() == file.gid()
-                && now.permissions() == file.mode();
+                && now.permissions() == file.safeMode(now.permissions());
     }
 }

@@ -140,7 +140,7 @@ record PutBackPlan(
     @Override
     public List<Remark> cautions() {
         var archive = task.archive();
-        var all = new ArrayList<Remark>();
+        var all = new ArrayList<>(task.failedTests());
         if (target.filter(InstanceCopy.of(archive.backup(), archive.item())::isOf).isEmpty()) {
             all.add(Remark.caution("putback.plan.namesake", request.archive()));
         }
@@ -149,7 +149,9 @@ record PutBackPlan(
         }
         all.addAll(archive.cautions());
         leftOut().ifPresent(names -> all.add(Remark.caution("putback.plan.leftOut", names)));
-        names(one -> one.action().writes() && one.file().hasAttributes())
+        names(Change::isNarrowed)
+                .ifPresent(names -> all.add(Remark.caution("putback.plan.acl", names)));
+        names(change -> change.action().writes() && !change.file().attributes().isEmpty())
                 .ifPresent(names -> all.add(Remark.caution("putback.plan.attributes", names)));
         names(one -> one.action().writes() && isForeignLink(one.file()))
                 .ifPresent(names -> all.add(Remark.caution("putback.plan.links", names)));
@@ -163,6 +165,13 @@ record PutBackPlan(
 
     private static boolean isForeignLink(ArchivedFile file) {
         return file.type() == ArchivedFile.Type.LINK && (file.uid() != 0 || file.gid() != 0);
+    }
+
+    @Override
+    public Optional<Phrase> acknowledgement() {
+        return task.failedTests().isEmpty()
+                ? Optional.empty()
+                : Optional.of(Phrase.of("proof.accept"));
     }
 
     @Override

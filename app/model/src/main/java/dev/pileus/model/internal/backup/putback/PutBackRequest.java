@@ -1,7 +1,6 @@
 package dev.pileus.model.internal.backup.putback;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
-import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.internal.backup.files.ArchivedFile;
 import dev.pileus.model.internal.backup.files.FileIndex;
@@ -62,11 +61,12 @@ public record PutBackRequest(
     public PutBackTask read(Sources sources, ClusterImage image) {
         var backup = BackupChoice.find(from, sources);
         var index = FileIndex.scan(InstanceCopy.archive(backup, archive), _ -> {});
-        return read(index, sources.connection().api(), image);
+        return read(index, sources, image);
     }
 
     /// Compares the instance with an archive whose index has been read; blocks.
-    public PutBackTask read(FileIndex index, ServerApi server, ClusterImage image) {
+    public PutBackTask read(FileIndex index, Sources sources, ClusterImage image) {
+        var server = sources.connection().api();
         var files = server.instances().files(instance.project(), instance.name());
         var disks = FileTransfer.disks(image, instance).stream().map(files::realPath).toList();
         var comparison = comparison(index, disks);
@@ -74,7 +74,8 @@ public record PutBackRequest(
                 instance,
                 index,
                 comparison,
-                PutBackTask.overSftp(server, instance, sftp -> comparison.compare(sftp::lstat)));
+                PutBackTask.overSftp(server, instance, sftp -> comparison.compare(sftp::lstat)),
+                index.source().failedTests(sources.book().directory()));
     }
 
     FileComparison comparison(FileIndex index, List<String> disks) {

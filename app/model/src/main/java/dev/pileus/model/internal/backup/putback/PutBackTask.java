@@ -3,6 +3,7 @@ package dev.pileus.model.internal.backup.putback;
 import dev.pileus.base.internal.Sha256;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.internal.sftp.FileAttributes;
+import dev.pileus.client.internal.sftp.FileOverwrite;
 import dev.pileus.client.internal.sftp.SftpClient;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
@@ -16,16 +17,20 @@ import dev.pileus.model.internal.readback.Reading;
 import dev.pileus.model.internal.readback.ResultFinding;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.security.DigestOutputStream;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -41,15 +46,22 @@ public final class PutBackTask implements StepPlan.Task, Expecting, Postconditio
     private final FileIndex index;
     private final FileComparison comparison;
     private final List<Change> changes;
+    private final List<Remark> failedTests;
     private final List<ArchivedFile> written;
     private final Map<String, Spool.Content> contents = new ConcurrentHashMap<>();
+
+    /// For each file, all chosen names that are hard links of it in the archive.
+    private final Map<String, List<ArchivedFile>> hardLinks = new ConcurrentHashMap<>();
+
     private volatile boolean begun;
 
     PutBackTask(
             InstanceKey instance,
             FileIndex index,
             FileComparison comparison,
-            List<Change> changes) {
+            List<Change> changes,
+            List<Remark> failedTests) {
+        this.failedTests = List.copyOf(failedTests);
         this.instance = instance;
         this.index = index;
         this.comparison = comparison;
@@ -63,6 +75,11 @@ public final class PutBackTask implements StepPlan.Task, Expecting, Postconditio
 
     List<Change> changes() {
         return changes;
+    }
+
+    /// Returns a caution if the archive has failed its test.
+    List<Remark> failedTests() {
+        return failedTests;
     }
 
     /// Returns whether a run has got as far as writing.
@@ -83,7 +100,10 @@ public final class PutBackTask implements StepPlan.Task, Expecting, Postconditio
                     written,
                     (names, stream) -> {
                         var content = spool.add(stream);
-                        names.forEach(file -> contents.put(file.path(), content));
+                        for (var file : names) {
+                            contents.put(file.path(), content);
+                            hardLinks.put(file.path(), names);
+                        }
                     },
                     read -> share.accept(read / stored / 2));
             overSftp(
@@ -122,8 +142,8 @@ public final class PutBackTask implements StepPlan.Task, Expecting, Postconditio
 
     private void write(SftpClient sftp, ArchivedFile file, Spool spool, DoubleConsumer part)
             throws IOException {
-        var wanted = FileComparison.attributes(file);
         var now = sftp.lstat(file.path());
+        var wanted = FileComparison.wanted(file, now);
         if (now.filter(it -> it.type() != wanted.type()).isPresent()) {
             throw changed(file);
         }
@@ -135,18 +155,67 @@ public final class PutBackTask implements StepPlan.Task, Expecting, Postconditio
             } else if (file.type() == ArchivedFile.Type.FOLDER) {
                 sftp.makeFolder(file.path());
                 sftp.change(file.path(), wanted);
-            } else {
-                replace(sftp, file, now.map(FileAttributes::mode).orElse(0), spool, part);
+            } else if (now.isPresent() && file.type() == ArchivedFile.Type.FILE) {
+                overwrite(sftp, file, now.get(), spool, part);
+            } else if (!linkToOtherName(sftp, file)) {
+                create(sftp, file, spool, part);
             }
         } catch (SftpClient.RefusedException refusal) {
-            throw new FailedException(Phrase.verbatim(file.path() + ": " + refusal.getMessage()));
+            var reason = String.valueOf(refusal.getMessage());
+            throw new FailedException(
+                    reason.toLowerCase(Locale.ROOT).contains("text file busy")
+                            ? Phrase.of("putback.busy", file.path())
+                            : Phrase.verbatim(file.path() + ": " + reason));
         }
     }
 
-    /// Writes a file or link under a temporary name, and renames it. Keeps a setuid or setgid
-    /// program if the server cannot set these bits, which the read-back then reports.
-    private void replace(
-            SftpClient sftp, ArchivedFile file, int oldMode, Spool spool, DoubleConsumer part)
+    /// Overwrites a file in place. Keeps a setuid or setgid program if the server cannot set these
+    /// bits again, which the read-back then reports.
+    private void overwrite(
+            SftpClient sftp,
+            ArchivedFile file,
+            FileAttributes old,
+            Spool spool,
+            DoubleConsumer part)
+            throws IOException {
+        var overwrite =
+                new FileOverwrite(
+                        file.path(), file.size(), () -> spool.open(content(file), _ -> {}));
+        var copy = overwrite.safetyCopy();
+        var wanted = FileComparison.wanted(file, Optional.of(old));
+        var secret = wanted.withPermissions(wanted.permissions() & 07600);
+        try (Closeable _ =
+                () -> {
+                    if (!overwrite.isIncomplete()) {
+                        sftp.remove(copy);
+                    }
+                }) {
+            sftp.create(copy, open(file, spool, part), secret);
+            boolean setsBits =
+                    sftp.lstat(copy).filter(made -> made.mode() == secret.mode()).isPresent();
+            if (setsBits || (old.mode() & FileAttributes.SETUID_SETGID) == 0) {
+                overwrite.run(sftp);
+                sftp.change(file.path(), wanted);
+            }
+        }
+    }
+
+    /// Makes a missing file a hard link to another of its names that the instance has, whose
+    /// content is put back too. Returns false if there is none.
+    private boolean linkToOtherName(SftpClient sftp, ArchivedFile file) throws IOException {
+        for (var other : hardLinks.getOrDefault(file.path(), List.of())) {
+            if (sftp.lstat(other.path())
+                    .filter(now -> now.type() == FileAttributes.FILE)
+                    .isPresent()) {
+                sftp.makeHardLink(file.path(), other.path());
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// Writes a new file or a link under a temporary name, and renames it.
+    private void create(SftpClient sftp, ArchivedFile file, Spool spool, DoubleConsumer part)
             throws IOException {
         var path = file.path();
         var temporary =
@@ -161,18 +230,18 @@ public final class PutBackTask implements StepPlan.Task, Expecting, Postconditio
             if (file.type() == ArchivedFile.Type.LINK) {
                 sftp.makeLink(temporary, file.target());
             } else {
-                var content = spool.open(content(file), n -> part.accept((double) n / file.size()));
-                sftp.create(temporary, content, FileComparison.attributes(file));
+                sftp.create(
+                        temporary,
+                        open(file, spool, part),
+                        FileComparison.wanted(file, Optional.empty()));
             }
-            if ((oldMode & FileAttributes.SETUID_SETGID) != 0
-                    && sftp.lstat(temporary).filter(it -> hasAccess(file, it)).isEmpty()) {
-                return;
-            }
-            if (!sftp.rename(temporary, path)) {
-                throw new FailedException(Phrase.of("putback.mounted", path));
-            }
+            sftp.rename(temporary, path);
             unfinished.set(false);
         }
+    }
+
+    private InputStream open(ArchivedFile file, Spool spool, DoubleConsumer part) {
+        return spool.open(content(file), sent -> part.accept((double) sent / file.size()));
     }
 
     private Spool.Content content(ArchivedFile file) {

@@ -3,8 +3,10 @@ package dev.pileus.model.internal.backup.restore;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.backup.location.BackupStores;
 import dev.pileus.model.internal.backup.restore.BackupHistory.Archive;
+import dev.pileus.model.internal.backup.store.BackupDefinitions;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupManifest;
+import dev.pileus.model.internal.backup.store.BackupOmission;
 import dev.pileus.model.internal.backup.store.BackupStore;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.backup.worth.BackupWorth;
@@ -12,6 +14,7 @@ import dev.pileus.model.internal.connections.DefaultClusterName;
 import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -19,7 +22,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,23 +35,30 @@ public final class BackupChoice {
 
     private final RestoreSource source;
     private final List<Phrase> notices;
+
+    /// The backups among which it was made, newest first; empty if the user has named one.
+    private final List<StoredBackup> candidates;
+
     private final InstantSource time;
     private final Function<BackupStore, BackupWorth> worth;
 
     private BackupChoice(
             RestoreSource source,
             List<Phrase> notices,
+            List<StoredBackup> candidates,
             InstantSource time,
             Function<BackupStore, BackupWorth> worth) {
         this.source = source;
         this.notices = notices;
+        this.candidates = candidates;
         this.time = time;
         this.worth = worth;
     }
 
-    static BackupChoice of(
+    /// Returns all of one backup, which the user has named.
+    public static BackupChoice of(
             StoredBackup backup, InstantSource time, Function<BackupStore, BackupWorth> worth) {
-        return new BackupChoice(RestoreSource.of(backup), List.of(), time, worth);
+        return new BackupChoice(RestoreSource.of(backup), List.of(), List.of(), time, worth);
     }
 
     /// Finds the named backup, or else the newest whole archive of everything selected; blocks. A
@@ -137,7 +146,8 @@ public final class BackupChoice {
         var future = misdated.stream().map(one -> Phrase.of("restore.choice.future", one.id()));
         var notices = new ArrayList<>(Stream.concat(future, passedOver).toList());
         notices.addAll(store.orphans());
-        return new BackupChoice(source, notices, time, worth);
+        return new BackupChoice(
+                source, notices, id.isEmpty() ? usable : usable.subList(0, 1), time, worth);
     }
 
     /// Finds the one backup that a request names; blocks.
@@ -177,17 +187,83 @@ public final class BackupChoice {
     /// Returns the cautions for those of some chosen archives that have failed their test; blocks.
     public List<Remark> testCautions(List<BackupItem> items) {
         var known = worth.apply(backup().store());
-        var byBackup =
-                items.stream()
-                        .collect(
-                                Collectors.groupingBy(
-                                        item -> backupOf(item).name(),
-                                        TreeMap::new,
-                                        Collectors.toList()));
-        return byBackup.values().stream()
+        return byBackup(items)
                 .flatMap(alike -> known.cautions(backupOf(alike.getFirst()), alike).stream())
                 .distinct()
                 .toList();
+    }
+
+    /// Returns those of the [#testCautions] that are known failures; blocks.
+    List<Remark> failures(List<BackupItem> items) {
+        var known = worth.apply(backup().store());
+        return byBackup(items)
+                .flatMap(alike -> known.failures(backupOf(alike.getFirst()), alike).stream())
+                .toList();
+    }
+
+    /// Returns the obstacles for archives that have failed their test, unless the user has named
+    /// their backup; blocks. Taking an older one unasked would lose the later changes.
+    public List<Remark> refusals(List<BackupItem> items) {
+        if (candidates.isEmpty()) {
+            return List.of();
+        }
+        var refusals = new ArrayList<Remark>();
+        for (var alike : byBackup(items).toList()) {
+            var backup = backupOf(alike.getFirst());
+            for (var failure : failures(alike)) {
+                refusals.add(
+                        new Remark(
+                                Tone.DANGER,
+                                failure.headline(),
+                                Phrase.of("restore.choice.failed", failure.detail(), backup.id())));
+            }
+        }
+        return refusals;
+    }
+
+    /// Returns for each backup a caution that names those of some chosen archives which it holds.
+    public List<Remark> origins(List<BackupItem> items) {
+        return byBackup(items)
+                .map(alike ->
+                        Remark.caution(
+                                "restore.choice.origin",
+                                backupOf(alike.getFirst()).id(),
+                                new Phrase.FullMoment(backupOf(alike.getFirst()).startedAt()),
+                                RestoreDraft.someItems(
+                                        alike.stream().map(BackupItem::label).toList())))
+                .toList();
+    }
+
+    private Stream<List<BackupItem>> byBackup(List<BackupItem> items) {
+        return items.stream()
+                .collect(
+                        Collectors.groupingBy(
+                                item -> backupOf(item).name(),
+                                LinkedHashMap::new,
+                                Collectors.toList()))
+                .values()
+                .stream();
+    }
+
+    /// Returns the newer backups that should have supplied a chosen archive, but lack it or are
+    /// damaged.
+    public List<StoredBackup> missedBy(BackupItem item) {
+        var label = item.label();
+        var chosen = backupOf(item).name();
+        return candidates.stream()
+                .takeWhile(newer -> !newer.name().equals(chosen))
+                .filter(newer -> BackupHistory.hasMissed(newer, label))
+                .toList();
+    }
+
+    /// Returns what none of the backups can supply.
+    public List<BackupOmission> omissions() {
+        return source.omissions();
+    }
+
+    /// Reads the definitions that the chosen archives need; blocks.
+    public BackupDefinitions definitions() {
+        return source.definitions();
     }
 
     RestoreSource source() {

@@ -65,6 +65,16 @@ final class BackupHistory {
         return omission.reason().isFault() && !WITHOUT_LABEL.contains(omission.reason());
     }
 
+    /// Returns whether a backup has failed to save something, or holds it and is damaged.
+    static boolean hasMissed(StoredBackup backup, String label) {
+        return manifest(backup).omissions().stream()
+                        .filter(omission -> omission.reason() != Reason.THINNED)
+                        .anyMatch(
+                                omission -> namesLack(omission) && omission.subject().equals(label))
+                || (backup.state() == StoredBackup.State.DAMAGED
+                        && backup.items().stream().anyMatch(item -> item.label().equals(label)));
+    }
+
     /// Returns whether a backup that neither holds nor names something would have had to.
     static boolean showsDeleted(StoredBackup backup, String label) {
         var manifest = manifest(backup);

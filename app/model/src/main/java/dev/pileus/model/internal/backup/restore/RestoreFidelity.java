@@ -7,7 +7,6 @@ import dev.pileus.model.internal.backup.store.Capture;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -17,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Collects how restored instances and volumes will differ from their originals. Used for one plan;
@@ -31,6 +29,7 @@ final class RestoreFidelity {
     private final Map<String, MemberUpload> ways = new HashMap<>();
     private final Map<String, Optional<ArchiveSnapshots>> indexes = new HashMap<>();
     private final List<BackupItem> items = new ArrayList<>();
+    private final List<BackupItem> imported = new ArrayList<>();
     private final List<Remark> found = new ArrayList<>();
 
     /// The instances and volumes that each caution or note names, by its key.
@@ -89,6 +88,7 @@ final class RestoreFidelity {
     /// Records an archive that will be imported.
     void add(BackupItem item, ImportTarget target) {
         items.add(item);
+        imported.add(item);
         var title = target.key().title();
         var snapshots = snapshots(item);
         if (snapshots.isEmpty()) {
@@ -146,6 +146,11 @@ final class RestoreFidelity {
                 .map(one -> Remark.neutral(one.getKey(), RestoreDraft.some(one.getValue())));
     }
 
+    /// Returns the obstacles for archives to be imported that have failed their test.
+    List<Remark> refusals() {
+        return choice.refusals(imported);
+    }
+
     /// Returns the cautions, which the result repeats.
     BackupRestorePlan.Findings findings() {
         var doubtful =
@@ -154,39 +159,22 @@ final class RestoreFidelity {
                         .filter(Archive::mayLackFiles)
                         .map(one -> one.item().label())
                         .toList();
-        var all = new ArrayList<>(choice.testCautions(items));
+        var all = new ArrayList<Remark>();
+        if (refusals().isEmpty()) {
+            all.addAll(choice.testCautions(items));
+        }
         if (!doubtful.isEmpty()) {
             all.add(Remark.caution("restore.differs.doubtful", RestoreDraft.someItems(doubtful)));
         }
         var ids = source.ids(items.stream());
         if (!ids.equals(List.of(source.backup().id()))) {
-            all.addAll(origins());
+            all.addAll(choice.origins(items));
         }
         all.addAll(source.remarks());
         all.addAll(Capture.remarks(items));
         all.addAll(found);
         cautions.forEach((key, names) -> all.add(Remark.caution(key, RestoreDraft.some(names))));
         return new BackupRestorePlan.Findings(ids, all, doubtful.isEmpty());
-    }
-
-    private List<Remark> origins() {
-        var byBackup =
-                items.stream()
-                        .collect(
-                                Collectors.groupingBy(
-                                        item -> backup(item).id(),
-                                        LinkedHashMap::new,
-                                        Collectors.toList()));
-        return byBackup.values().stream()
-                .map(alike -> {
-                    var backup = backup(alike.getFirst());
-                    return Remark.caution(
-                            "restore.choice.origin",
-                            backup.id(),
-                            new Phrase.FullMoment(backup.startedAt()),
-                            RestoreDraft.someItems(alike.stream().map(BackupItem::label).toList()));
-                })
-                .toList();
     }
 
     private Optional<ArchiveSnapshots> snapshots(BackupItem item) {

@@ -71,7 +71,7 @@ public final class RestorePlanner {
                 .ifPresent(doubt -> {
                     throw new FailedException(DoubtTexts.of(doubt));
                 });
-        var saved = choice.source().definitions();
+        var saved = choice.definitions();
         return new RestorePlanner(
                 choice,
                 saved,
@@ -83,6 +83,11 @@ public final class RestorePlanner {
     /// Returns the pools, networks and members that a selection needs.
     public List<MappingChoice> choices(RestoreSelection selection) {
         return new MappingDefaults(scope(selection), target.image()).choices();
+    }
+
+    /// Returns a caution for the selected archives that have failed their test; blocks.
+    public List<Remark> failedTests(RestoreSelection selection) {
+        return choice.failures(choice.items().stream().filter(selection::includes).toList());
     }
 
     StoredBackup backup() {
@@ -120,6 +125,7 @@ public final class RestorePlanner {
             addDoubts(scope, request.selection(), draft);
             addDamage(fidelity.findings().backups(), draft);
             fidelity.notes().forEach(draft::add);
+            fidelity.refusals().forEach(draft::add);
         }
         var image = target.image();
         var hosts =

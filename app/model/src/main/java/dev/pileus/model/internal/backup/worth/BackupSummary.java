@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 /// What a list shows of a [StoredBackup]. Holds no items, so that many large backups fit in memory.
 ///
 /// @param cluster empty without a manifest
+/// @param certificate the cluster's fingerprint; empty without a manifest
 /// @param scope empty without a manifest
 /// @param remarks the damage, then what is missing, then what no backup holds, then what was read
 ///   while running
@@ -27,6 +28,7 @@ public record BackupSummary(
         Instant startedAt,
         StoredBackup.State state,
         String cluster,
+        String certificate,
         Optional<BackupScope> scope,
         int archives,
         long bytes,
@@ -59,6 +61,7 @@ public record BackupSummary(
                 backup.startedAt(),
                 damage.isEmpty() ? backup.state() : StoredBackup.State.DAMAGED,
                 manifest.map(one -> one.cluster().name()).orElse(""),
+                manifest.map(read -> read.cluster().certificate()).orElse(""),
                 manifest.map(BackupManifest::scope),
                 backup.items().size(),
                 manifest.map(BackupManifest::bytes).orElse(0L),

@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.backup.worth;
 
+import dev.pileus.api.Project;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.internal.backup.store.BackupItem;
@@ -97,8 +98,24 @@ public final class BackupWorth {
         return merits;
     }
 
-    private boolean hasFailed(StoredBackup backup, BackupItem item) {
-        return verdict(backup, item).filter(verdict -> !verdict.isProven()).isPresent();
+    /// Returns whether the test of an instance has judged an archive: its own, or by its check that
+    /// of an attached volume.
+    private boolean concerns(StoredBackup backup, BackupItem tested, BackupItem item) {
+        return item.kind() == BackupItem.Kind.INSTANCE
+                ? tested.label().equals(item.label())
+                : attaches(tested, item)
+                        && verdict(backup, tested).filter(Verdict::isOfCheck).isPresent();
+    }
+
+    private static boolean attaches(BackupItem user, BackupItem volume) {
+        return List.of(user.project(), Project.DEFAULT).contains(volume.project())
+                && List.of(user.member(), "").contains(volume.member())
+                && Stream.ofNullable(user.instance())
+                        .flatMap(instance -> instance.expandedDevices().values().stream())
+                        .anyMatch(device ->
+                                volume.pool().equals(device.get("pool"))
+                                        && (device.get("source") + "/")
+                                                .startsWith(volume.name() + "/"));
     }
 
     /// Rates one archive. A volume has no words, since it is only tested with an instance.
@@ -115,7 +132,7 @@ public final class BackupWorth {
                         .filter(item -> item.kind() == BackupItem.Kind.INSTANCE)
                         .toList();
         var verdicts = instances.stream().flatMap(item -> verdict(backup, item).stream()).toList();
-        long failed = verdicts.stream().filter(verdict -> !verdict.isProven()).count();
+        long failed = verdicts.stream().filter(verdict -> !verdict.hasWorked()).count();
         if (failed > 0) {
             return new Rating(
                     Tone.DANGER, Phrase.of("proof.rating.failed", failed, instances.size()));
@@ -123,11 +140,13 @@ public final class BackupWorth {
         if (verdicts.isEmpty() || unread.isPresent()) {
             return untested(!instances.isEmpty());
         }
-        var key =
-                verdicts.contains(Verdict.STARTED) ? "proof.rating.started" : "proof.rating.passed";
+        boolean passed = !verdicts.contains(Verdict.STARTED);
         return new Rating(
-                verdicts.size() == instances.size() ? Tone.OK : Tone.NEUTRAL,
-                Phrase.of(key, verdicts.size(), instances.size()));
+                passed && verdicts.size() == instances.size() ? Tone.OK : Tone.NEUTRAL,
+                Phrase.of(
+                        passed ? "proof.rating.passed" : "proof.rating.started",
+                        verdicts.size(),
+                        instances.size()));
     }
 
     private Rating untested(boolean testable) {
@@ -135,11 +154,27 @@ public final class BackupWorth {
         return new Rating(Tone.NEUTRAL, testable ? words : Phrase.verbatim(""));
     }
 
+    /// Returns the [#failures], and a caution if results are [#unread].
+    public List<Remark> cautions(StoredBackup backup, List<BackupItem> items) {
+        var cautions = new ArrayList<>(failures(backup, items));
+        unread.ifPresent(why ->
+                cautions.add(new Remark(Tone.CAUTION, Phrase.of("proof.caution.unread"), why)));
+        return cautions;
+    }
+
     /// Returns the cautions for those of a backup's archives that have failed their test, each with
     /// the newest backup in which they have passed. Reads the store if there is a failure.
-    public List<Remark> cautions(StoredBackup backup, List<BackupItem> items) {
+    public List<Remark> failures(StoredBackup backup, List<BackupItem> items) {
         var cautions = new ArrayList<Remark>();
-        var failed = items.stream().filter(item -> hasFailed(backup, item)).toList();
+        var failed =
+                backup.items().stream()
+                        .filter(tested ->
+                                verdict(backup, tested)
+                                        .filter(verdict -> !verdict.hasWorked())
+                                        .isPresent())
+                        .filter(tested ->
+                                items.stream().anyMatch(item -> concerns(backup, tested, item)))
+                        .toList();
         var proven =
                 failed.isEmpty() ? Map.<DataIdentity, Phrase>of() : newestProven(backup.store());
         var labelsByAdvice = new LinkedHashMap<Phrase, List<String>>();
@@ -157,13 +192,11 @@ public final class BackupWorth {
                     Phrase.of("proof.caution", backup.id(), ItemTitles.of(alike.getValue(), NAMED));
             cautions.add(new Remark(Tone.CAUTION, headline, alike.getKey()));
         }
-        unread.ifPresent(why ->
-                cautions.add(new Remark(Tone.CAUTION, Phrase.of("proof.caution.unread"), why)));
         return cautions;
     }
 
     /// Names for each instance the newest intact backup in which it has passed its check, or else
-    /// has at least started.
+    /// has at least started from an archive of one moment.
     private Map<DataIdentity, Phrase> newestProven(BackupStore store) {
         var advice = new HashMap<DataIdentity, Phrase>();
         var intact = store.stream().filter(backup -> backup.problems().isEmpty()).toList();
@@ -177,6 +210,7 @@ public final class BackupWorth {
                                 wanted.words());
                 backup.items().stream()
                         .filter(item -> verdict(backup, item).equals(Optional.of(wanted)))
+                        .filter(item -> wanted == Verdict.PASSED || item.capture().isOneMoment())
                         .forEach(item -> advice.putIfAbsent(item.identity(), words));
             }
         }

@@ -27,12 +27,12 @@ public enum Merit {
         var standing = ProofResult.standing(results).map(ProofResult::verdict);
         return switch (this) {
             case PASSED -> results.stream().anyMatch(result -> result.verdict() == Verdict.PASSED);
-            case STARTED -> results.stream().anyMatch(result -> result.verdict().isProven());
+            case STARTED -> results.stream().anyMatch(result -> result.verdict().hasWorked());
             case ONE_MOMENT -> item.capture().isOneMoment();
-            case NOT_FAILED -> standing.map(Verdict::isProven).orElse(true);
+            case NOT_FAILED -> standing.map(Verdict::hasWorked).orElse(true);
             case MAY_PASS ->
                     ProofResult.lastCheck(results)
-                            .map(check -> check.verdict().isProven())
+                            .map(check -> check.verdict().hasWorked())
                             .orElse(true);
             case MAY_RUN ->
                     standing.filter(Set.of(Verdict.NOT_RUNNING, Verdict.NOT_RESTORED)::contains)

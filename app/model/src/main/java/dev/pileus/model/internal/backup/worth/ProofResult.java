@@ -66,11 +66,12 @@ public record ProofResult(Tested instance, Instant backupAt, Instant testedAt, V
         /// The command could not run, or outlasted its limit.
         CHECK_UNFINISHED,
         CHECK_FAILED,
-        /// Runs, and has no command.
+        /// Runs, and has no command that checks its data.
         STARTED,
         PASSED;
 
-        public boolean isProven() {
+        /// Returns whether the instance ran and failed no check. Only [#PASSED] proves its data.
+        public boolean hasWorked() {
             return this == STARTED || this == PASSED;
         }
 
@@ -81,11 +82,15 @@ public record ProofResult(Tested instance, Instant backupAt, Instant testedAt, V
 
         /// Returns whether this proves more than another verdict.
         boolean isBetterThan(Verdict other) {
-            return isProven() && compareTo(other) > 0;
+            return hasWorked() && compareTo(other) > 0;
         }
 
         public Tone tone() {
-            return isProven() ? Tone.OK : Tone.DANGER;
+            return switch (this) {
+                case PASSED -> Tone.OK;
+                case STARTED -> Tone.NEUTRAL;
+                default -> Tone.DANGER;
+            };
         }
 
         @JsonValue

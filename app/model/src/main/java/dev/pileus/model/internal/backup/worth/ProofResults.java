@@ -101,8 +101,8 @@ public record ProofResults(Path shared, Path local) {
         var verdict = old.verdict();
         if (!old.backupAt().equals(added.backupAt())) {
             return isStored.test(old.backupAt())
-                    || (verdict.isProven()
-                            && newer.stream().noneMatch(result -> result.verdict().isProven()));
+                    || (verdict.hasWorked()
+                            && newer.stream().noneMatch(result -> result.verdict().hasWorked()));
         }
         var ofArchive =
                 newer.stream().filter(result -> result.backupAt().equals(old.backupAt())).toList();

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
@@ -160,7 +161,7 @@ class FileIndexTest {
                                 33,
                                 ArchivedTree.MODIFIED,
                                 "",
-                                false));
+                                Set.of()));
         assertThat(index.find("/unmapped").uid()).isEqualTo(65534);
     }
 

@@ -5,6 +5,7 @@ import static dev.pileus.model.internal.backup.proof.ProofSamples.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.StoragePool;
+import dev.pileus.model.internal.backup.restore.BackupChoice;
 import dev.pileus.model.internal.backup.restore.ImportTarget;
 import dev.pileus.model.internal.backup.restore.KeyTranslation;
 import dev.pileus.model.internal.backup.restore.MemberUpload;
@@ -12,6 +13,8 @@ import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupOmission;
 import dev.pileus.model.internal.backup.store.BackupOmission.Reason;
 import dev.pileus.model.internal.backup.store.BackupScope;
+import dev.pileus.model.internal.backup.store.Capture;
+import dev.pileus.model.internal.backup.worth.BackupWorth;
 import dev.pileus.model.plan.Guest;
 import dev.pileus.model.plan.Scene;
 import dev.pileus.model.plan.Software;
@@ -31,7 +34,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ProofPlanTest {
-    private static final BackupItem WEB = instance(Guest.running("web").on("m1"));
+    private static final BackupItem LIVE = instance(Guest.running("web").on("m1"));
+    private static final BackupItem WEB = LIVE.read(Capture.of(Capture.Method.PAUSED), 0);
     private static final BackupItem DB =
             instance(
                     Guest.running("db")
@@ -97,6 +101,16 @@ class ProofPlanTest {
     }
 
     @Test
+    void needsACheckOnlyForAnArchiveThatWasReadWhileRunning() {
+        var ready = instance(Guest.running("web").with("user.pileus.readiness.command", "true"));
+
+        assertThat(planner(LIVE).plan(LIVE).needsCheck()).isTrue();
+        assertThat(planner(ready).plan(ready).needsCheck()).isTrue();
+        assertThat(planner(WEB).plan(WEB).needsCheck()).isFalse();
+        assertThat(planner(DB).plan(DB).needsCheck()).isFalse();
+    }
+
+    @Test
     void refusesAMemberOrPoolThatTheTargetLacks() {
         request = new ProofRequest(request.scope(), "", request.limit(), "none", "", false);
         assertThat(planner(WEB).obstacles()).hasSize(1);
@@ -119,9 +133,9 @@ class ProofPlanTest {
         var english = new Messages(Language.ENGLISH, Clock.systemUTC());
 
         assertThat(english.text("proof.counts", 0, 2, 0))
-                .isEqualTo("Only started: 2. Not proven: 0.");
+                .isEqualTo("Only started: 2. Failed or not tested: 0.");
         assertThat(english.text("proof.counts", 3, 2, 0))
-                .isEqualTo("Check passed: 3. Only started: 2. Not proven: 0.");
+                .isEqualTo("Check passed: 3. Only started: 2. Failed or not tested: 0.");
     }
 
     private ProofPlan plan(List<String> names) {
@@ -154,7 +168,7 @@ class ProofPlanTest {
                         definitions);
         var backup = ProofSamples.backup(Instant.EPOCH, omissions, items);
         return new TrialPlanner(
-                backup,
+                BackupChoice.of(backup, InstantSource.system(), _ -> BackupWorth.UNTESTED),
                 List.of(),
                 request,
                 PROJECT,

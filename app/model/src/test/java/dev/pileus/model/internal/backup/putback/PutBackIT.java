@@ -19,6 +19,8 @@ import dev.pileus.model.internal.backup.retention.RetentionPolicy;
 import dev.pileus.model.internal.backup.run.BackupSettings;
 import dev.pileus.model.internal.backup.run.Consistency;
 import dev.pileus.model.internal.backup.store.BackupScope;
+import dev.pileus.model.internal.backup.worth.ProofResult;
+import dev.pileus.model.internal.backup.worth.ProofResults;
 import dev.pileus.model.internal.planning.PlanRequest;
 import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.internal.planning.Sources;
@@ -30,6 +32,7 @@ import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;
+import dev.pileus.testkit.LockedFile;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealCluster;
@@ -73,7 +76,7 @@ class PutBackIT {
             """
             cd /srv/site; files='changed deleted reowned same large twin empty logs/day'
             stat -c '%n %u:%g %a' . logs $files; md5sum $files; readlink link; readlink gone
-            stat -c %Y changed; stat -c %i same
+            stat -c %Y changed; stat -c %i same; stat -c %h large
             """;
 
     @TempDir Path home;
@@ -137,6 +140,9 @@ class PutBackIT {
     private void exercise(RealCluster cluster, boolean setsSetuid) throws Exception {
         cluster.launch("web", "m1");
         inside(cluster, SET_UP + "echo old >/program; chown 33:34 /program; chmod 4755 /program");
+        inside(cluster, "mkdir /acl");
+        var edited = new LockedFile(cluster, "web", "/acl/edited").create("old");
+        var deleted = new LockedFile(cluster, "web", "/acl/deleted").create("old");
         var saved = inside(cluster, STATE);
         var sources = connect(cluster);
         try (var _ = sources.connection()) {
@@ -145,6 +151,7 @@ class PutBackIT {
             inside(cluster, HARM);
             var harmed = inside(cluster, "ls -AlR /srv");
 
+            keepsTheGroupOutAndTheLinks(sources, edited, deleted);
             refusesADamagedArchive(sources);
             assertThat(inside(cluster, "ls -AlR /srv")).isEqualTo(harmed);
 
@@ -185,7 +192,43 @@ class PutBackIT {
                     .isEqualTo("33 4755\n" + (setsSetuid ? "old" : "new"));
             assertThat(inside(cluster, "stat -c %a /bits/*").strip())
                     .isEqualTo(setsSetuid ? "2775\n1777" : "775\n777");
+            asksIfTheBackupHasFailedItsTest(sources);
         }
+    }
+
+    private void keepsTheGroupOutAndTheLinks(Sources sources, LockedFile edited, LockedFile deleted)
+            throws InterruptedException {
+        var cluster = edited.cluster();
+        inside(cluster, "cd /acl; echo and longer >>edited; ln edited /linked; rm deleted");
+
+        run(sources, plan(sources, request("/acl")));
+
+        assertThat(edited.readAsGroup()).contains("Permission denied");
+        assertThat(deleted.readAsGroup()).contains("Permission denied");
+
+        assertThat(inside(cluster, "cd /acl; cat /linked deleted; stat -c %a edited deleted"))
+                .isEqualTo("old\nold\n660\n600");
+    }
+
+    private void asksIfTheBackupHasFailedItsTest(Sources sources) throws InterruptedException {
+        var untested = (PutBackPlan) plan(sources, request("/acl"));
+        var backup = untested.task().archive().backup();
+        var web = ProofResult.Tested.of(backup, untested.task().archive().item());
+        ProofResults.of(home, backup.store())
+                .add(
+                        new ProofResult(
+                                web,
+                                backup.startedAt(),
+                                backup.startedAt(),
+                                ProofResult.Verdict.CHECK_FAILED),
+                        _ -> true);
+
+        var failed = (PutBackPlan) plan(sources, request("/acl"));
+
+        assertThat(untested.acknowledgement()).isEmpty();
+        assertThat(failed.acknowledgement()).isPresent();
+        assertThat(ENGLISH.text(failed.cautions().getFirst().headline()))
+                .contains("failed its test");
     }
 
     /// Changes a byte after the plan was made.

@@ -36,6 +36,8 @@ public final class PutBackSamples {
         var comparison = request.comparison(index, disks);
         var changes = comparison.compare(path -> Optional.ofNullable(present.get(path)));
         return PlanFacts.of(image, "")
-                .with(request, new PutBackTask(request.instance(), index, comparison, changes));
+                .with(
+                        request,
+                        new PutBackTask(request.instance(), index, comparison, changes, List.of()));
     }
 }

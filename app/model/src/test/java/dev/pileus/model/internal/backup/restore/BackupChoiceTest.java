@@ -55,6 +55,20 @@ class BackupChoiceTest {
     }
 
     @Test
+    void namesTheNewerBackupThatHasMissedAnArchive() throws IOException {
+        sample.add(WEB).add(stopped("db"));
+        write(OLDER);
+        lose("db", Reason.FAILED);
+        write(NEWER + "-incomplete");
+        var choice = choose("", "");
+
+        assertThat(choice.items())
+                .filteredOn(item -> !choice.missedBy(item).isEmpty())
+                .extracting(item -> item.name())
+                .containsExactly("db");
+    }
+
+    @Test
     void takesAnInstanceFromTheRunThatHasItsVolume() throws IOException {
         sample.add(DB).volume("data", "m2");
         write(OLDER);

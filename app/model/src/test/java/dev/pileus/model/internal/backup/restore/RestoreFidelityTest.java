@@ -92,6 +92,8 @@ class RestoreFidelityTest {
             var fidelity = new RestoreFidelity(choice, image(), _ -> MemberUpload.DIRECT);
             choice.items().forEach(fidelity::addRestored);
 
+            assertThat(choice.refusals(choice.items())).hasSize(id.equals(bad.id()) ? 0 : 2);
+
             assertThat(fidelity.findings().cautions())
                     .map(caution -> ArchiveFixture.ENGLISH.text(caution.sentences()))
                     .satisfiesExactly(

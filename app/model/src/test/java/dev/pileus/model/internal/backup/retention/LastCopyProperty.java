@@ -119,7 +119,7 @@ abstract class LastCopyProperty {
             case STARTED, CHECK_UNFINISHED -> {}
         }
         failed.remove(archive);
-        if (!verdict.isProven() || failedCheck.contains(archive)) {
+        if (!verdict.hasWorked() || failedCheck.contains(archive)) {
             failed.add(archive);
         }
     }
