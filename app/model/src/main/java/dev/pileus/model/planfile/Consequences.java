@@ -1,5 +1,6 @@
 package dev.pileus.model.planfile;
 
+import dev.pileus.model.internal.snapshots.SnapshotTime;
 import dev.pileus.api.Instance;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.model.change.PlanSheet;
@@ -97,6 +98,9 @@ final class Consequences {
                 .map(Entity.Volume.class::cast)
                 .flatMap(volume -> context.volume(volume).stream())
                 .forEach(volume -> all.add(identity(volume, messages)));
+        SnapshotTime.of(request)
+                .flatMap(need -> facts.find(need).flatMap(taken -> taken.map(at -> identity(need, at, messages))))
+                .ifPresent(all::add);
         if (plan instanceof Identifying identifying) {
             identifying.identities().stream()
                     .map(one ->
@@ -186,6 +190,13 @@ final class Consequences {
                 "volume: " + SYMBOLS.text(key, volume.name(), volume.createdAt()),
                 messages.text(
                         Phrase.of(key, volume.name(), new Phrase.FullMoment(volume.createdAt()))));
+    }
+
+    private static Consequence identity(SnapshotTime need, Instant taken, Messages messages) {
+        var key = "planfile.fact.snapshot";
+        return new Consequence(
+                "snapshot: " + SYMBOLS.text(key, need.snapshot(), taken),
+                messages.text(Phrase.of(key, need.snapshot(), new Phrase.FullMoment(taken))));
     }
 
     private static Consequence moment(

@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.wiring;
 
+import dev.pileus.model.internal.snapshots.SnapshotTime;
 import dev.pileus.api.StoragePool;
 import dev.pileus.client.ClientException;
 import dev.pileus.model.definitions.DefinitionRequest;
@@ -51,6 +52,7 @@ final class Needs {
     static List<Need<?>> of(ChangeRequest request, ClusterImage image) {
         var needs = new ArrayList<>(ofKind(request, image));
         LaterSnapshots.of(request, image).ifPresent(needs::add);
+        SnapshotTime.of(request).ifPresent(needs::add);
         return needs;
     }
 
