@@ -5,7 +5,6 @@ import dev.pileus.api.StorageVolume;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.plan.Proposal;
-import dev.pileus.desktop.wizards.Note;
 import dev.pileus.model.exports.ImportPlan;
 import dev.pileus.model.internal.rights.Right;
 import dev.pileus.model.request.ArchiveRequest;
@@ -95,15 +94,8 @@ public record ExportActions(
     }
 
     private void export(Entity subject, boolean inUse) {
-        var changingFiles =
-                context.image().capabilities().exportsOneMoment()
-                        ? Note.neutral("exports.export.frozen")
-                        : Note.caution("exports.export.inUse");
         context.<ArchiveRequest>ask(
-                done ->
-                        new ExportWorkflow(
-                                subject, inUse ? changingFiles : Note.NONE, context.tasks(), done),
-                this::run);
+                done -> new ExportWorkflow(subject, inUse, context.tasks(), done), this::run);
     }
 
     private void importInto(Optional<String> pool, String project) {

@@ -25,15 +25,15 @@ import javafx.beans.property.StringProperty;
 /// Form that asks for the file to which an instance or a volume is exported.
 final class ExportWorkflow extends FormWorkflow {
     private final Entity subject;
-    private final Note inUse;
+    private final boolean inUse;
     private final Consumer<ArchiveRequest> finished;
     private final StringProperty file = new SimpleStringProperty();
     private final BooleanProperty snapshots = new SimpleBooleanProperty(true);
 
     /// Creates the export form for an instance or a volume.
     ///
-    /// @param inUse what the export means for programs that write to the instance or volume
-    ExportWorkflow(Entity subject, Note inUse, Tasks tasks, Consumer<ArchiveRequest> finished) {
+    /// @param inUse whether programs may be writing to the instance or volume
+    ExportWorkflow(Entity subject, boolean inUse, Tasks tasks, Consumer<ArchiveRequest> finished) {
         super(
                 tasks,
                 Phrase.of("exports.export.title", subject.name()),
@@ -55,7 +55,9 @@ final class ExportWorkflow extends FormWorkflow {
         if (subject instanceof Entity.Instance) {
             form.note(Phrase.of("exports.export.instance"));
         }
-        form.note(() -> inUse);
+        if (inUse) {
+            form.note(Phrase.of("exports.export.frozen"));
+        }
     }
 
     private Note fileNote() {

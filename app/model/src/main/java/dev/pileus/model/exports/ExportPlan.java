@@ -6,14 +6,21 @@ import dev.pileus.client.BackupCalls.ExportOptions;
 import dev.pileus.client.BackupCalls.ExportProgress;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.internal.backup.run.LiveExport;
+import dev.pileus.model.internal.effect.Affected;
+import dev.pileus.model.internal.effect.Affecting;
+import dev.pileus.model.internal.effect.Effect;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.internal.files.PrivateFiles;
+import dev.pileus.model.internal.planning.PlanFacts;
 import dev.pileus.model.internal.steps.ContextTask;
 import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.plan.StockCommands;
+import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
 import dev.pileus.trust.files.DirectoryTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,6 +28,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -34,9 +42,15 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param subject an instance or a volume
 /// @param replaces whether an existing file may be overwritten
+/// @param live present if a running instance writes to the subject
 public record ExportPlan(
-        Entity subject, Path file, boolean withSnapshots, boolean replaces, StockCommands commands)
-        implements StepPlan {
+        Entity subject,
+        Path file,
+        boolean withSnapshots,
+        boolean replaces,
+        StockCommands commands,
+        Optional<LiveExport> live)
+        implements StepPlan, Affecting {
     private static final Map<String, String> COMPRESSIONS =
             Map.of(
                     "tar", "none", "gz", "gzip", "tgz", "gzip", "xz", "xz", "zst", "zstd", "bz2",
@@ -45,6 +59,16 @@ public record ExportPlan(
     /// The overall progress (0 to 1) once the server has written the archive and the download
     /// begins.
     private static final double PACKED = 0.5;
+
+    /// Creates the plan of the server's own export.
+    public ExportPlan(
+            Entity subject,
+            Path file,
+            boolean withSnapshots,
+            boolean replaces,
+            StockCommands commands) {
+        this(subject, file, withSnapshots, replaces, commands, Optional.empty());
+    }
 
     /// Returns why an export cannot be written to a path; empty if it can. Reads the file system.
     public static Optional<Phrase> fault(Path file) {
@@ -60,6 +84,26 @@ public record ExportPlan(
         return Files.isWritable(folder)
                 ? Optional.empty()
                 : Optional.of(Phrase.of("exports.file.denied"));
+    }
+
+    /// Returns this plan with what was read about the instances that write to its subject.
+    public ExportPlan with(PlanFacts facts) {
+        var read = facts.find(new LiveExport.Planning(subject, file)).orElse(Optional.empty());
+        return new ExportPlan(subject, file, withSnapshots, replaces, commands, read);
+    }
+
+    @Override
+    public List<Effect> effects(ClusterImage image) {
+        var effects = new ArrayList<>(live.map(LiveExport::interruptions).orElse(List.of()));
+        if (replaces) {
+            effects.add(Effect.overwritten(Affected.Type.FILE.named(file.toString())));
+        }
+        return effects;
+    }
+
+    @Override
+    public List<Remark> obstacles() {
+        return live.map(export -> export.obstacles(compression())).orElse(List.of());
     }
 
     private String title() {
@@ -144,8 +188,12 @@ public record ExportPlan(
         var complete = drafts.resolve("archive");
         try {
             PrivateFiles.restrictAcl(drafts);
-            ArchiveTransfer.onServer(
-                    () -> download(context.server(), complete, new Reporter(file, context)));
+            if (live.isPresent()) {
+                live.get().write(context, complete, compression(), withSnapshots);
+            } else {
+                ArchiveTransfer.onServer(
+                        () -> download(context.server(), complete, new Reporter(file, context)));
+            }
             if (replaces) {
                 DurableFiles.rename(complete, file);
             } else {

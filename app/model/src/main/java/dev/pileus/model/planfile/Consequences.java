@@ -1,6 +1,5 @@
 package dev.pileus.model.planfile;
 
-import dev.pileus.model.internal.snapshots.SnapshotTime;
 import dev.pileus.api.Instance;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.model.change.PlanSheet;
@@ -10,6 +9,7 @@ import dev.pileus.model.internal.backup.restore.RestoreNamesakes;
 import dev.pileus.model.internal.forecast.start.ReplicaStops;
 import dev.pileus.model.internal.planning.Identifying;
 import dev.pileus.model.internal.planning.PlanFacts;
+import dev.pileus.model.internal.snapshots.SnapshotTime;
 import dev.pileus.model.internal.state.ShutdownLimit;
 import dev.pileus.model.internal.wiring.Contexts;
 import dev.pileus.model.internal.wiring.Requests;
@@ -99,7 +99,9 @@ final class Consequences {
                 .flatMap(volume -> context.volume(volume).stream())
                 .forEach(volume -> all.add(identity(volume, messages)));
         SnapshotTime.of(request)
-                .flatMap(need -> facts.find(need).flatMap(taken -> taken.map(at -> identity(need, at, messages))))
+                .flatMap(need ->
+                        facts.find(need)
+                                .flatMap(taken -> taken.map(at -> identity(need, at, messages))))
                 .ifPresent(all::add);
         if (plan instanceof Identifying identifying) {
             identifying.identities().stream()

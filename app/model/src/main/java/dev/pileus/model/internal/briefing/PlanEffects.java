@@ -9,7 +9,6 @@ import dev.pileus.model.definitions.DefinitionPlan;
 import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.definitions.VolumeBatch;
 import dev.pileus.model.definitions.VolumeChange;
-import dev.pileus.model.exports.ExportPlan;
 import dev.pileus.model.instances.InstanceDeletion;
 import dev.pileus.model.instances.InstanceEdit;
 import dev.pileus.model.instances.PowerChange;
@@ -89,8 +88,6 @@ public final class PlanEffects {
                             .map(Affected.Type.DISK::named)
                             .map(disk -> Effect.of(Kind.DATA_LOST, disk, "effect.erased"))
                             .toList();
-            case ExportPlan plan when plan.replaces() ->
-                    List.of(Effect.overwritten(Affected.Type.FILE.named(plan.file().toString())));
             case RaftNodeRemoval _ ->
                     List.of(Effect.of(Kind.DATA_CHANGED, Affected.DATABASE, "repair.effect.node"));
             default -> List.of();

@@ -1,16 +1,17 @@
 package dev.pileus.model.internal.wiring;
 
-import dev.pileus.model.internal.snapshots.SnapshotTime;
 import dev.pileus.api.StoragePool;
 import dev.pileus.client.ClientException;
 import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.definitions.PoolVolumes;
+import dev.pileus.model.internal.backup.run.LiveExport;
 import dev.pileus.model.internal.join.check.NewPoolDisks;
 import dev.pileus.model.internal.maintenance.DisplacedInstances;
 import dev.pileus.model.internal.maintenance.ReplicaReadiness;
 import dev.pileus.model.internal.planning.Need;
 import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.internal.snapshots.LaterSnapshots;
+import dev.pileus.model.internal.snapshots.SnapshotTime;
 import dev.pileus.model.members.CephRemovalPlan;
 import dev.pileus.model.plan.Quorum;
 import dev.pileus.model.request.AccessRequest;
@@ -77,6 +78,8 @@ final class Needs {
                     ReplicaReadiness.of(image.instancesOf(request.subject()).stream());
             case DefinitionChange.Define(var wanted) when wanted.mayFormatDisks() ->
                     List.of(new Disks(wanted));
+            case ArchiveRequest.Export(var subject, var file, _, _) ->
+                    List.copyOf(LiveExport.Planning.of(subject, file, image).stream().toList());
             case ImageChange.Copy _, ClusterRequest.Form _ -> List.of(new Connections());
             case AccessRequest _,
                     ArchiveRequest _,

@@ -1,6 +1,7 @@
 package dev.pileus.model.internal.wiring;
 
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.exports.ExportPlan;
 import dev.pileus.model.internal.edits.ResourceRequest;
 import dev.pileus.model.internal.maintenance.ReplicaReadiness;
 import dev.pileus.model.internal.planning.Footprint;
@@ -102,7 +103,9 @@ public final class Requests {
                         known instanceof MemberRequest || known instanceof InstanceRequest.Move;
                 var image = stops ? ReplicaReadiness.inform(facts) : facts.image();
                 var draft = Drafts.of(known, isReviewed, image, Contexts.plain(facts));
-                return RollbackPlan.of(known, draft, facts);
+                return draft instanceof ExportPlan export
+                        ? export.with(facts)
+                        : RollbackPlan.of(known, draft, facts);
             }
             // A program's own request may pass the context on to a released entry point.
             var context = Contexts.of(facts);

@@ -80,8 +80,10 @@ class RollbackPlanTest {
         pool("zfs", "", "");
 
         assertThat(plan(revert("s3")).obstacles()).isEmpty();
-        assertThat(Requests.of(REVERT).needs(image(Software.INCUS_NEWEST, "btrfs"))).noneMatch(LaterSnapshots.class::isInstance);
-        assertThat(Requests.of(REVERT).needs(image(Software.PILEUS, "zfs"))).noneMatch(LaterSnapshots.class::isInstance);
+        assertThat(Requests.of(REVERT).needs(image(Software.INCUS_NEWEST, "btrfs")))
+                .noneMatch(LaterSnapshots.class::isInstance);
+        assertThat(Requests.of(REVERT).needs(image(Software.PILEUS, "zfs")))
+                .noneMatch(LaterSnapshots.class::isInstance);
     }
 
     @Test

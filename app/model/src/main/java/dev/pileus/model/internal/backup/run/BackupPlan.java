@@ -109,7 +109,7 @@ public final class BackupPlan {
     }
 
     /// How the archives are read, and the room for them.
-    private record Layout(CapturePlan capture, BackupRoom room) {
+    record Layout(CapturePlan capture, BackupRoom room) {
         /// Does without a snapshot of the default where only that keeps an export from fitting.
         static Layout read(
                 ServerApi api, BackupSurvey survey, BackupSettings settings, BackupListing stored) {

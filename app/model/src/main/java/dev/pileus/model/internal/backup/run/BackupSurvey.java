@@ -8,6 +8,7 @@ import dev.pileus.api.Project;
 import dev.pileus.api.Server;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
+import dev.pileus.client.internal.exports.ExportSource;
 import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.internal.backup.store.ArchiveFormat;
 import dev.pileus.model.internal.backup.store.BackupManifest;
@@ -115,6 +116,13 @@ record BackupSurvey(
                 view.obscured(candidates),
                 settings,
                 reads.omissions());
+    }
+
+    /// Returns this survey with one archive, and so without an instance's volumes.
+    BackupSurvey only(ExportSource source) {
+        var wanted = candidates.stream().filter(one -> one.source().equals(source)).toList();
+        return new BackupSurvey(
+                server, members, reachable, inventory, wanted, obscured, settings, omissions);
     }
 
     /// Returns a member's settings; empty if it does not answer.

@@ -64,13 +64,7 @@ final class ExportQueue {
             BackupRoom room,
             PlannedChange.Progress progress) {
         this.capture = capture;
-        var sizes = new DiskSizes(download.api(), download.survey().inventory());
-        this.shared =
-                new CaptureSession.Shared(
-                        interruptions,
-                        new SnapshotCopies(download.api(), sizes, room),
-                        new Turns(),
-                        new Turns());
+        this.shared = CaptureSession.Shared.of(interruptions, download, room);
         this.download = download;
         this.candidates = download.survey().candidates();
         this.room = room;

@@ -26,6 +26,12 @@ final class LocalCompression {
                 : wanted;
     }
 
+    /// Returns whether an archive can be written here with a compression, named as servers do.
+    static boolean offers(String algorithm) {
+        return Stream.of(ArchiveFormat.values())
+                .anyMatch(format -> nearest(format).algorithm().equals(algorithm));
+    }
+
     private static boolean needsProgram(ArchiveFormat format) {
         return format.isCompressed() && format != ArchiveFormat.GZIP;
     }

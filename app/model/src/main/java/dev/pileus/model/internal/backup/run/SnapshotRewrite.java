@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -48,6 +49,7 @@ final class SnapshotRewrite {
 
     private final String moment;
     private final LostAttributes lost;
+    private final Predicate<String> dropped;
 
     /// Whether the export has been read to its last entry.
     private boolean isRead;
@@ -65,6 +67,12 @@ final class SnapshotRewrite {
     ///
     /// @param moment the snapshot that replaces the live files; empty to keep those
     SnapshotRewrite(String moment, LostAttributes lost) {
+        this(moment, lost, StagedExports::isTemporarySnapshot);
+    }
+
+    /// Prepares a rewrite that leaves out the snapshots whose names are `dropped`.
+    SnapshotRewrite(String moment, LostAttributes lost, Predicate<String> dropped) {
+        this.dropped = dropped;
         this.lost = lost;
         this.moment = moment;
     }
@@ -140,7 +148,7 @@ final class SnapshotRewrite {
             if (!CONFIG_FILES.contains(name)) {
                 tar.copyAs(name, link, lost.ofSnapshot(name, tar.attributes()));
             }
-        } else if (!StagedExports.isTemporarySnapshot(path.group("name"))) {
+        } else if (!dropped.test(path.group("name"))) {
             tar.copy();
         }
     }
@@ -165,9 +173,7 @@ final class SnapshotRewrite {
     private Object cleaned(String key, YamlNode node, Map<String, YamlNode> idMaps) {
         if (node.isList()) {
             return node.items().stream()
-                    .filter(one ->
-                            !key.endsWith("snapshots")
-                                    || !StagedExports.isTemporarySnapshot(name(one)))
+                    .filter(one -> !key.endsWith("snapshots") || !dropped.test(name(one)))
                     .map(one -> cleaned("", one, idMaps))
                     .toList();
         }
