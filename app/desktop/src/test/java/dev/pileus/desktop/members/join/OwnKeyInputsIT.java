@@ -55,7 +55,6 @@ class OwnKeyInputsIT {
         try (var console = SampleConsole.usual(settings)) {
             Desktop.act(() -> console.shell().dialog().set(Optional.of(page)));
             console.click("#join-key-data-source-scan");
-            console.photograph("membership-scan");
             assertThat(FxThread.ask(inputs::chosen)).isEqualTo(Map.of("pool:data:scan", "true"));
 
             console.type("#join-key-data-source", "tank");
