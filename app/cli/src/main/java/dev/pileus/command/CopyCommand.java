@@ -67,13 +67,19 @@ final class CopyCommand extends ConsoleCommand {
     @Option(names = "--member", paramLabel = "MEMBER", description = "the copy's member")
     String member = "";
 
-    @Option(names = "--refresh", description = "overwrite an earlier copy, or create it")
+    @Option(
+            names = "--refresh",
+            description = "replace an earlier copy and its volumes, or create them")
     boolean refresh;
 
     @Option(
+            names = "--incremental",
+            description = "with --refresh: write only the root disk's changes into the copy itself")
+    boolean incremental;
+
+    @Option(
             names = "--move",
-            description =
-                    "take the attached volumes along, and delete the originals once their files are compared")
+            description = "delete the original and its volumes once their files are compared")
     boolean move;
 
     @Option(names = "--volume", description = "copy the custom volume POOL/NAME")
@@ -108,6 +114,10 @@ final class CopyCommand extends ConsoleCommand {
     protected int run(Invocation invocation) throws InterruptedException {
         if (move && refresh) {
             throw new CommandFailure(Phrase.of("transfer.oneKind"), CommandFailure.USAGE);
+        }
+        if (incremental && !refresh) {
+            throw new CommandFailure(
+                    Phrase.of("transfer.incremental.needed"), CommandFailure.USAGE);
         }
         if (volume
                 ? move
@@ -157,7 +167,13 @@ final class CopyCommand extends ConsoleCommand {
                             instance.replaceFirst("/.*", ""), project, key.name(), sourceMember);
             return new VolumeTransferRequest(original, target, place, folder);
         }
-        var kind = move ? Kind.MOVE : refresh ? Kind.REFRESH : Kind.COPY;
-        return new TransferRequest(key, target, new TransferOptions(kind, mode, place, folder));
+        return new TransferRequest(key, target, new TransferOptions(kind(), mode, place, folder));
+    }
+
+    private Kind kind() {
+        if (refresh) {
+            return incremental ? Kind.INCREMENTAL : Kind.REFRESH;
+        }
+        return move ? Kind.MOVE : Kind.COPY;
     }
 }

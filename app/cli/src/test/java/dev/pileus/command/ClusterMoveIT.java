@@ -80,6 +80,7 @@ class ClusterMoveIT {
         try (var a = LxdCluster.start(shifting);
                 var b = LxdCluster.start(ONE)) {
             prepare(a, b);
+            assertThat(clusters().copy(4, "web")).contains("may lack ACLs");
             assertThat(move(1)).contains("LXD leaves the ACLs out", "b:web has taken over");
             assertHeld(a);
             assertThat(instance(b, "web").isRunning()).isTrue();
@@ -188,9 +189,35 @@ class ClusterMoveIT {
                     "--project=p");
             assertThat(clusters().copy(4, "web", "--target-project=p", "--mode=pull"))
                     .contains("may not pull");
-            assertThat(clusters().copy(0, "web", "--target-project=p", "--name=spare"))
+            assertThat(
+                            clusters()
+                                    .copy(
+                                            0,
+                                            "web",
+                                            "--target-project=p",
+                                            "--name=spare",
+                                            "--refresh",
+                                            "--incremental"))
                     .contains(": Push", "Project p on b has other rules: adds restricted")
                     .doesNotContain(": Pull");
+            clusters().copy(0, "web", "--target-project=p", "--name=standby");
+            assertThat(
+                            clusters()
+                                    .copy(
+                                            4,
+                                            "web",
+                                            "--target-project=p",
+                                            "--name=standby",
+                                            "--refresh"))
+                    .contains("cannot tell whether files were written");
+            clusters()
+                    .copy(
+                            0,
+                            "web",
+                            "--target-project=p",
+                            "--name=standby",
+                            "--refresh",
+                            "--acknowledge");
             assertThat(clusters().copy(1, "other", "--target-project=p", "--move", "--acknowledge"))
                     .contains("forbids exports", "has taken over");
             assertThat(instance(a, "other").config()).containsEntry("boot.autostart", "false");

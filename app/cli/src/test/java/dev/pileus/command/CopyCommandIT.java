@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -53,10 +54,13 @@ class CopyCommandIT {
                 prepare(a, b);
                 a.client("storage", "volume", "create", "default", "data");
                 a.client("storage", "volume", "attach", "default", "data", "web", "data", "/mnt");
-                assertThat(copy(4)).contains("will not be copied: data");
-                b.client("storage", "volume", "create", "default", "data", "--target=m2");
+                assertThat(copy(4, "--mode=pull", "--acknowledge")).contains("Only archives take");
                 checkMarks();
-                checkRefresh(a, b);
+                copy(0, "--name=standby", "--member=m2");
+                copy(0, "--name=standby", "--refresh");
+                assertThat(instance(b, "standby").location()).isEqualTo("m2");
+                assertThat(copy(4, "--member=m2")).contains("already has a volume default/data");
+                checkIncrementalRefresh(a, b);
                 assertThat(instance(b, "spare").location()).isEqualTo("m2");
                 a.client("config", "device", "remove", "web", "data");
                 checkWayBack(a, b);
@@ -77,12 +81,13 @@ class CopyCommandIT {
                     var b = IncusCluster.start(ONE.inNamespaces());
                     var bastion = new SshBastion(a)) {
                 prepare(a, b, "--via=ssh://" + SshBastion.HOST);
-                assertThat(copy(1, "--mode=pull"))
+                assertThat(copy(1, "--mode=pull", "--acknowledge"))
                         .contains("could not connect", "b:web does not exist")
                         .doesNotContainPattern("secret=\\w");
-                assertThat(copy(0, "--name=spare"))
-                        .containsSubsequence(": Pull", ": Push", ": Relay");
-                assertThat(copy(0, "--name=spare", "--refresh")).contains(": Relay");
+                assertThat(incremental(0)).containsSubsequence(": Pull", ": Push", ": Relay");
+                assertThat(copy(4, "--name=spare", "--refresh", "--mode=relay"))
+                        .contains("may lack ACLs");
+                assertThat(incremental(0)).contains(": Relay");
 
                 var data = slowDown(a);
                 assertThat(
@@ -108,9 +113,17 @@ class CopyCommandIT {
                                         Mode.RELAY,
                                         "· \\d\\S* M",
                                         cancel -> cancel.set(true)))
+                        .contains("b:spare and its volumes are as they were");
+                assertThat(
+                                interrupted(
+                                        a,
+                                        Kind.INCREMENTAL,
+                                        Mode.RELAY,
+                                        "· \\d\\S* M",
+                                        cancel -> cancel.set(true)))
                         .contains("partly overwritten");
                 a.client("storage", "unset", "default", "rsync.bwlimit");
-                copy(0, "--name=spare", "--refresh");
+                incremental(0);
                 checkMove(a, b);
                 b.client("file", "pull", "web/big", home.resolve("arrived").toString());
                 assertThat(Files.mismatch(data, home.resolve("arrived"))).isEqualTo(-1);
@@ -126,7 +139,7 @@ class CopyCommandIT {
             try (var a = Incus6Cluster.start(ONE);
                     var b = IncusCluster.start(ONE)) {
                 prepare(a, b);
-                checkRefresh(a, b);
+                checkIncrementalRefresh(a, b);
                 checkMove(a, b);
 
                 a.launch(
@@ -156,7 +169,7 @@ class CopyCommandIT {
             try (var b = PileusCluster.start(ONE)) {
                 try (var a = PileusCluster.start(ONE)) {
                     prepare(a, b);
-                    checkRefresh(a, b);
+                    checkIncrementalRefresh(a, b);
                     checkWayBack(a, b);
                     checkMove(a, b);
                 }
@@ -176,7 +189,7 @@ class CopyCommandIT {
             try (var a = LxdCluster.start(ONE)) {
                 try (var b = LxdCluster.start(ONE)) {
                     prepare(a, b);
-                    checkRefresh(a, b);
+                    checkIncrementalRefresh(a, b);
                     checkWayBack(a, b);
                     checkMove(a, b);
                 }
@@ -203,7 +216,7 @@ class CopyCommandIT {
         }
     }
 
-    private void checkRefresh(RealCluster a, RealCluster b) throws IOException {
+    private void checkIncrementalRefresh(RealCluster a, RealCluster b) throws IOException {
         b.client(
                 "project",
                 "create",
@@ -212,11 +225,9 @@ class CopyCommandIT {
                 "features.profiles=false",
                 "-c",
                 "features.storage.volumes=false");
-        copy(0, "--target-project=dr");
+        copy(0, "--target-project=dr", "--refresh", "--incremental");
         assertThat(b.client("list", "--project=dr", "--format=csv")).contains("web,STOPPED");
-        assertThat(copy(0, "--name=spare", "--refresh"))
-                .contains(": Pull")
-                .doesNotContain(": Relay");
+        assertThat(incremental(0)).contains(": Pull").doesNotContain(": Relay");
         assertThat(instance(b, "spare").config()).doesNotContainValue(mac);
         assertThat(copy(4, "--name=spare")).contains("already in use");
 
@@ -224,8 +235,8 @@ class CopyCommandIT {
         a.client("config", "set", "web", "user.note=new");
         snapshot(a, "web", "s2");
         snapshot(b, "spare", "own");
-        assertThat(copy(4, "--name=spare", "--refresh")).contains("may be deleted: own.");
-        assertThat(copy(0, "--name=spare", "--refresh", "--mode=push", "--acknowledge"))
+        assertThat(incremental(4)).contains("may be deleted: own.");
+        assertThat(incremental(0, "--mode=push", "--acknowledge"))
                 .contains("does not have them: own.");
         assertThat(content(b, "spare")).isEqualTo("the second");
         assertThat(instance(b, "spare").config()).containsEntry("user.note", "new");
@@ -233,16 +244,14 @@ class CopyCommandIT {
                 .contains("s1", "s2")
                 .doesNotContain("own");
         a.client("query", "--wait", "-X", "DELETE", "/1.0/instances/web/snapshots/s2");
-        assertThat(copy(0, "--name=spare", "--refresh")).contains("does not have them: s2.");
+        assertThat(incremental(0)).contains("does not have them: s2.");
 
         b.client("start", "spare");
-        assertThat(copy(4, "--name=spare", "--refresh", "--acknowledge"))
-                .contains("must be stopped");
+        assertThat(incremental(4, "--acknowledge")).contains("must be stopped");
         b.client("stop", "--force", "spare");
-        assertThat(copy(4, "--name=spare", "--refresh")).contains("has run since", "--acknowledge");
-        copy(0, "--name=spare", "--refresh", "--acknowledge", "--mode=relay");
-        assertThat(copy(0, "--name=spare", "--refresh", "--dry-run"))
-                .doesNotContain("has run since");
+        assertThat(incremental(4)).contains("has run since", "--acknowledge");
+        incremental(0, "--acknowledge", "--mode=relay");
+        assertThat(incremental(0, "--dry-run")).doesNotContain("has run since");
     }
 
     /// Fails over to `b` twice, and returns by a refresh and by a move.
@@ -315,8 +324,11 @@ class CopyCommandIT {
 
     private void checkArchive(RealCluster a, RealCluster b) throws IOException {
         prepare(a, b);
-        assertThat(copy(4, "--refresh")).contains("same product");
+        assertThat(incremental(4)).contains("same product");
         assertThat(copy(0, "--name=spare")).contains(": Archive");
+        write(a, "the second");
+        copy(0, "--name=spare", "--refresh");
+        assertThat(content(b, "spare")).isEqualTo("the second");
         assertThat(instance(b, "spare").config()).doesNotContainValue(mac);
         checkMove(a, b);
         assertThat(archives).isEmptyDirectory();
@@ -410,6 +422,15 @@ class CopyCommandIT {
                 "-d",
                 "{\"name\":\"" + name + "\"}",
                 "/1.0/instances/" + instance + "/snapshots");
+    }
+
+    /// Refreshes `b:spare` incrementally.
+    private String incremental(int status, String... options) {
+        var words =
+                Stream.concat(
+                        Stream.of("--name=spare", "--refresh", "--incremental"),
+                        Stream.of(options));
+        return copy(status, words.toArray(String[]::new));
     }
 
     private String copy(int status, String... options) {

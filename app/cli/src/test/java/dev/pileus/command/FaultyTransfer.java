@@ -45,6 +45,24 @@ record FaultyTransfer(Path home, Path archives) {
     /// @param fault runs at the first progress report that matches `moment`, and may cancel
     String run(Kind kind, Mode mode, String moment, Consumer<AtomicBoolean> fault)
             throws Exception {
+        var outcome = outcome(kind, mode, kind == Kind.MOVE ? "web" : "spare", moment, fault);
+        assertThat(outcome.isDone()).as(text(outcome)).isFalse();
+        return text(outcome);
+    }
+
+    /// Refreshes `b:web`, and returns the outcome's text.
+    String refresh(String moment, Runnable fault) throws Exception {
+        return text(outcome(Kind.REFRESH, Mode.AUTO, "web", moment, _ -> fault.run()));
+    }
+
+    private static String text(PlannedChange.Outcome outcome) {
+        var messages = new Messages(Language.ENGLISH, Clock.systemUTC());
+        return String.join("\n", PlanText.remarks(outcome.remarks(), messages));
+    }
+
+    private PlannedChange.Outcome outcome(
+            Kind kind, Mode mode, String name, String moment, Consumer<AtomicBoolean> fault)
+            throws Exception {
         var clock = Clock.systemUTC();
         var messages = new Messages(Language.ENGLISH, clock);
         var book = ConnectionBook.in(home);
@@ -82,11 +100,7 @@ record FaultyTransfer(Path home, Path archives) {
                             source.api(), EnumSet.allOf(Part.class), Duration.ofSeconds(15), clock);
             var options =
                     new TransferOptions(
-                            kind,
-                            mode,
-                            new ImportTarget(
-                                    "default", kind == Kind.MOVE ? "web" : "spare", "", ""),
-                            archives);
+                            kind, mode, new ImportTarget("default", name, "", ""), archives);
             var request =
                     new TransferRequest(
                             new InstanceKey("default", "web"),
@@ -94,12 +108,10 @@ record FaultyTransfer(Path home, Path archives) {
                             options);
             var plan = Planner.plan(request, Planner.read(request, sources, image));
             var outcome = PlanRunner.of(source).run(plan, Consent.to(plan), progress);
-            var text = String.join("\n", PlanText.remarks(outcome.remarks(), messages));
             assertThat(happened)
                     .as("\"%s\" among the reports of %s: %s", moment, mode, firstSeen)
                     .isTrue();
-            assertThat(outcome.isDone()).as(text).isFalse();
-            return text;
+            return outcome;
         }
     }
 }

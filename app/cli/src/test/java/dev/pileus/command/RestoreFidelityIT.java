@@ -8,6 +8,7 @@ import dev.pileus.client.ServerClient;
 import dev.pileus.model.internal.backup.restore.ArchiveImport;
 import dev.pileus.model.internal.backup.restore.ConfigRewrite;
 import dev.pileus.model.internal.backup.restore.ImportTarget;
+import dev.pileus.model.internal.backup.restore.InstanceOverrides;
 import dev.pileus.model.internal.backup.restore.MemberUpload;
 import dev.pileus.model.internal.backup.store.BackupFolder;
 import dev.pileus.model.internal.steps.StepContext;
@@ -154,7 +155,10 @@ class RestoreFidelityIT {
                         ConfigRewrite.NONE,
                         Objects.requireNonNull(web.instance()),
                         new ArchiveImport.Options(
-                                InstantSource.system(), Optional.of(MemberUpload.MOVE), false));
+                                InstantSource.system(),
+                                Optional.of(MemberUpload.MOVE),
+                                false,
+                                InstanceOverrides.NONE));
         site.client("delete web");
         // A folder in the way fails the move that follows the import.
         var leftover =

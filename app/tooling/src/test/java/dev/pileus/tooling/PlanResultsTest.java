@@ -41,6 +41,7 @@ class PlanResultsTest {
                     entry(
                             "ClientSteps$Trust",
                             "compares the stored entry, and removes a wider one"),
+                    entry("CopyRun$Stage", "CopyRun states the result"),
                     entry("DatabaseRepair$StillLost", READS),
                     entry("ExportPlan$Export", READS),
                     entry("HostServicePlan", WRAPS),

@@ -109,7 +109,13 @@ public final class BackupCalls {
     /// failed export just ends early, which the reader must detect.
     public <T> T stream(ExportSource source, String compression, DownloadReader<T> reader)
             throws IOException {
-        var wanted = newBackup("", new ExportOptions(true, compression), true);
+        return stream(source, new ExportOptions(true, compression), reader);
+    }
+
+    /// Works likewise, with or without the snapshots.
+    public <T> T stream(ExportSource source, ExportOptions options, DownloadReader<T> reader)
+            throws IOException {
+        var wanted = newBackup("", options, true);
         return new Transfer(calls.withMinimumTimeout(SILENCE), request(source, "POST").body(wanted))
                 .read(reader);
     }
@@ -119,10 +125,14 @@ public final class BackupCalls {
     public <T> T storeAndRead(
             ExportSource source, String name, String compression, DownloadReader<T> reader)
             throws IOException {
-        var answer =
-                calls.send(
-                        request(source, "POST")
-                                .body(newBackup(name, new ExportOptions(true, compression), true)));
+        return storeAndRead(source, name, new ExportOptions(true, compression), reader);
+    }
+
+    /// Works likewise, with or without the snapshots.
+    public <T> T storeAndRead(
+            ExportSource source, String name, ExportOptions options, DownloadReader<T> reader)
+            throws IOException {
+        var answer = calls.send(request(source, "POST").body(newBackup(name, options, true)));
         var operation = answer.as(Operation.class);
         try {
             awaitPacked(answer, operation, ExportProgress.NONE);

@@ -158,13 +158,11 @@ final class TransferWorkflow extends WizardWorkflow<TransferWorkflow.Page> {
                                         .map(one -> choice(form.part(), one))
                                         .toList());
         form.section(Phrase.of("transfer.form.mode")).add(modes.node());
+        askFolder(form);
     }
 
     private Form.Choice<Mode> choice(Form content, Mode one) {
         content.note(Phrase.of("transfer.mode." + one.id() + ".hint"));
-        if (one == Mode.ARCHIVE) {
-            askFolder(content);
-        }
         return new Form.Choice<>(one, "transfer-" + one.id(), one.title(), content);
     }
 

@@ -4,12 +4,12 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.exports.ExportPlan;
 import dev.pileus.model.internal.backup.restore.ArchiveImport;
+import dev.pileus.model.internal.exports.ArchiveSource;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.internal.steps.StepContext;
 import dev.pileus.model.plan.StockCommands;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
-import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
@@ -24,10 +24,11 @@ import org.slf4j.LoggerFactory;
 record ArchiveCopy(ServerApi target, Path folder) {
     private static final Logger LOG = LoggerFactory.getLogger(ArchiveCopy.class);
 
-    /// The progress (0 to 1) after the export, and after the check of its file.
+    /// The progress (0 to 1) after the export.
     private static final double EXPORTED = 0.5;
 
-    private static final double CHECKED = 0.6;
+    /// The share of sending an archive that its check takes.
+    private static final double CHECKED = 0.2;
 
     /// Returns the files that were sent; blocks.
     ExportTree run(
@@ -46,9 +47,7 @@ record ArchiveCopy(ServerApi target, Path folder) {
                             false,
                             new StockCommands(source.server().server().get().product(), ""));
             source.part(0, EXPORTED).run(export.steps().getFirst().task());
-            var sent = read(original, file, source);
-            importer.apply(file).run(source.withServer(target).part(CHECKED, 1));
-            return sent;
+            return send(original, importer.apply(file), source.part(EXPORTED, 1), target);
         } finally {
             try {
                 Files.deleteIfExists(file);
@@ -58,13 +57,20 @@ record ArchiveCopy(ServerApi target, Path folder) {
         }
     }
 
+    /// Checks an archive and imports it; returns the files that were sent.
+    static ExportTree send(
+            Exportable original, ArchiveImport upload, StepContext source, ServerApi target) {
+        var sent = read(original, upload.file(), source);
+        upload.run(source.withServer(target).part(CHECKED, 1));
+        return sent;
+    }
+
     /// Reads the whole archive: a server with a full disk may report success for a truncated one.
-    private static ExportTree read(Exportable original, Path file, StepContext source) {
-        try (var channel = Files.newByteChannel(file)) {
+    private static ExportTree read(Exportable original, ArchiveSource file, StepContext source) {
+        try (var content = file.open()) {
             return original.read(
                     ArchiveTransfer.reporting(
-                            Channels.newInputStream(channel),
-                            ArchiveTransfer.progress(channel.size(), EXPORTED, CHECKED, source)),
+                            content, ArchiveTransfer.progress(file.size(), 0, CHECKED, source)),
                     source.stopped());
         } catch (IOException truncated) {
             throw new FailedException(Phrase.of("backup.truncated"));

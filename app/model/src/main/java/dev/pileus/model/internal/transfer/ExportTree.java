@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.DigestInputStream;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +37,8 @@ final class ExportTree {
 
     /// A virtual disk, which a pool may round up to its unit of allocation.
     private static final Pattern DISK = Pattern.compile("backup/([a-z-]*snapshots/)?[^/]+\\.img");
+
+    private static final Pattern IN_SNAPSHOT = Pattern.compile("backup/[a-z-]*snapshots/");
 
     private static final int BUFFER = 1 << 16;
     private static final int NAMED = 5;
@@ -152,6 +155,28 @@ final class ExportTree {
             digest.update((text.length() + ":" + text).getBytes(StandardCharsets.ISO_8859_1));
         }
         return ByteBuffer.wrap(digest.digest());
+    }
+
+    /// Returns a hash of the files outside the snapshots.
+    String digest() {
+        var digest = Sha256.newDigest();
+        new TreeMap<>(files)
+                .forEach((name, file) -> {
+                    if (!IN_SNAPSHOT.matcher(name).lookingAt()) {
+                        digest.update(
+                                hash(
+                                        name,
+                                        file.contentHigh,
+                                        file.contentLow,
+                                        file.user,
+                                        file.group,
+                                        file.mode,
+                                        file.modified,
+                                        file.attributes,
+                                        file.names));
+                    }
+                });
+        return HexFormat.of().formatHex(digest.digest());
     }
 
     /// Names the first files in which another tree differs, and how; empty if the trees are equal.

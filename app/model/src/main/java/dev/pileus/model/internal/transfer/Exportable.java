@@ -1,6 +1,7 @@
 package dev.pileus.model.internal.transfer;
 
 import dev.pileus.api.StorageVolume;
+import dev.pileus.client.BackupCalls;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.internal.exports.DownloadReader;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,6 +56,14 @@ record Exportable(ExportSource source, boolean isIso, Map<String, IdMap> shifts)
                         source.pool(), source.project(), source.name(), source.member());
     }
 
+    Exportable renamed(UnaryOperator<String> naming) {
+        var name = naming.apply(source.name());
+        return new Exportable(
+                new ExportSource(source.project(), source.pool(), source.member(), name),
+                isIso,
+                shifts);
+    }
+
     boolean isShifted() {
         return shifts.values().stream().anyMatch(IdMap::shifts);
     }
@@ -63,15 +73,25 @@ record Exportable(ExportSource source, boolean isIso, Map<String, IdMap> shifts)
     ///
     /// @throws FailedException if it is incomplete, or the user cancels
     ExportTree export(StepContext context) {
+        return export(context, true);
+    }
+
+    /// Works as [#export], without the snapshots.
+    ExportTree present(StepContext context) {
+        return export(context, false);
+    }
+
+    private ExportTree export(StepContext context, boolean withSnapshots) {
+        var options = new BackupCalls.ExportOptions(withSnapshots, isIso ? "none" : "gzip");
         var server = context.server();
         DownloadReader<ExportTree> reader = (content, _) -> read(content, context.stopped());
         try {
             if (!isIso && Capabilities.of(server.server().get()).streamsExports()) {
-                return server.backups().stream(source, "gzip", reader);
+                return server.backups().stream(source, options, reader);
             }
             var name = "export-" + UUID.randomUUID();
             try {
-                return server.backups().storeAndRead(source, name, isIso ? "none" : "gzip", reader);
+                return server.backups().storeAndRead(source, name, options, reader);
             } finally {
                 discard(server, name);
             }

@@ -11,8 +11,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /// The instance whose copy moves back into its place. It waits under another name until the files
-/// of the arrival have been compared. Unlike a refresh, this keeps it whole if the move fails, and
-/// works with an archive. Methods that take a server block.
+/// of the arrival have been compared. Methods that take a server block.
 ///
 /// @param cluster the name of its connection
 /// @param planned the instance as it was when the user agreed to lose it
@@ -81,7 +80,7 @@ record ReplacedInstance(String cluster, InstanceReading planned) {
         return cluster + ":" + key.title();
     }
 
-    private static void rename(StepContext context, InstanceKey from, InstanceKey to) {
+    static void rename(StepContext context, InstanceKey from, InstanceKey to) {
         context.finish(
                 context.server().instances().rename(from.project(), from.name(), to.name()),
                 TIMEOUT);

@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.transfer;
 
+import dev.pileus.api.NewInstance;
 import dev.pileus.api.Operation;
 import dev.pileus.base.internal.Retry;
 import dev.pileus.client.ClientException;
@@ -38,13 +39,19 @@ final class ServerMigration {
     private static final Retry CLEAN_UP = POLL.within(Duration.ofSeconds(20));
 
     private final TransferSurvey survey;
+    private final NewInstance definition;
     private final ServerApi source;
     private final ServerApi target;
     private final SendProgress progress;
     private final BooleanSupplier stopped;
 
     ServerMigration(
-            TransferSurvey survey, StepContext context, ServerApi target, SendProgress progress) {
+            TransferSurvey survey,
+            NewInstance definition,
+            StepContext context,
+            ServerApi target,
+            SendProgress progress) {
+        this.definition = definition;
         this.survey = survey;
         this.source = context.server();
         this.stopped = context.stopped();
@@ -156,7 +163,7 @@ final class ServerMigration {
     }
 
     private MigrationEnd receive(Optional<Peer> from) {
-        boolean refresh = survey.earlier().isPresent();
+        boolean refresh = survey.overwritten().isPresent();
         var place = survey.place();
         // Servers find the member of an earlier copy, which a restricted client may not name.
         return new MigrationEnd(
@@ -164,7 +171,7 @@ final class ServerMigration {
                 target.migrations()
                         .receive(
                                 place.project(),
-                                new WantedCopy(survey).definition(),
+                                definition,
                                 refresh ? "" : place.member(),
                                 refresh,
                                 from));

@@ -2,7 +2,6 @@ package dev.pileus.model.internal.transfer;
 
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
-import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.model.internal.backup.restore.ImportLimits;
 import dev.pileus.model.internal.backup.restore.TargetCheck;
 import dev.pileus.model.internal.effect.Affected;
@@ -22,8 +21,6 @@ import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
-import dev.pileus.model.text.Tone;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.stream.Stream;
@@ -34,10 +31,7 @@ final class TransferChecks {
     private final ClusterImage source;
     private final TransferTarget target;
     private final Instance instance;
-    private final List<Remark> obstacles = new ArrayList<>();
-    private final List<Remark> cautions = new ArrayList<>();
-    private final List<Phrase> losses = new ArrayList<>();
-    private final List<Effect> effects = new ArrayList<>();
+    private final TransferFindings found = new TransferFindings();
 
     TransferChecks(TransferSurvey survey, ClusterImage source) {
         this.survey = survey;
@@ -54,56 +48,56 @@ final class TransferChecks {
         } else {
             checkCopy();
         }
-        survey.earlier().ifPresent(this::checkRefresh);
-        survey.replaced().ifPresent(this::checkReplacement);
+        var occupant = new OccupantChecks(survey, found);
+        survey.earlier().ifPresent(occupant::checkRefresh);
+        survey.replaced().ifPresent(occupant::checkReplacement);
         checkDisks();
         requireRead(survey.source().name(), source, Part.PROFILES);
         requireRead(survey.source().name(), source, Part.NETWORKS);
-        cautions.addAll(Surroundings.of(survey, source.definitions()));
+        found.cautions().addAll(Surroundings.of(survey, source.definitions()));
         checkSnapshots();
         checkTarget();
-        obstacles.addAll(UnavailableResources.of(survey, source));
-        effects.addAll(
-                PlacementKeys.effects(
-                        instance, survey.options().copy(), List.of(), target.image()));
-        return new TransferPlan(
-                survey,
-                obstacles.stream().distinct().toList(),
-                cautions.stream().distinct().toList(),
-                losses,
-                List.copyOf(effects));
+        found.obstacles().addAll(UnavailableResources.of(survey, source));
+        found.effects()
+                .addAll(
+                        PlacementKeys.effects(
+                                instance, survey.options().copy(), List.of(), target.image()));
+        return found.plan(survey);
     }
 
     private void checkConnections() {
         boolean archives = survey.mode() == Mode.ARCHIVE;
-        obstacles.addAll(target.refusals(source));
-        refuseIf(
+        found.obstacles().addAll(target.refusals(source));
+        found.refuseIf(
                 archives && survey.source().rules().blocksExports(),
                 "transfer.rule.export",
                 survey.originalTitle());
-        refuseIf(
+        found.refuseIf(
                 survey.mode() == Mode.PULL && survey.targetRules().blocksPull(),
                 "transfer.rule.pull",
                 target.name());
-        refuseIf(survey.crossesProducts() && !archives, "transfer.products");
+        found.refuseIf(survey.crossesProducts() && !archives, "transfer.products");
         var foreign = survey.foreignSnapshots();
-        refuseIf(
+        found.refuseIf(
                 !survey.crossesProducts() && !archives && !foreign.isEmpty(),
                 "transfer.snapshots.foreign",
                 String.join(", ", foreign));
-        refuseIf(archives && survey.options().kind() == Kind.REFRESH, "transfer.refresh.archive");
+        found.refuseIf(
+                archives && survey.options().kind() == Kind.INCREMENTAL,
+                "transfer.incremental.archive");
         if (archives || !survey.volumes().isEmpty()) {
-            cautions.add(Remark.neutral("transfer.archive", survey.options().folder().toString()));
+            found.cautions()
+                    .add(Remark.neutral("transfer.archive", survey.options().folder().toString()));
         }
     }
 
     private void checkOriginal() {
         var member = instance.location();
-        refuseIf(
+        found.refuseIf(
                 source.member(member).filter(MemberImage::isSilent).isPresent(),
                 "copies.silent",
                 member);
-        refuseIf(
+        found.refuseIf(
                 !instance.isRunning() && !survey.original().isStopped(),
                 "copies.state",
                 survey.originalTitle());
@@ -113,40 +107,45 @@ final class TransferChecks {
         var title = survey.originalTitle();
 
         if (survey.mode() != Mode.ARCHIVE && survey.serversLoseMetadata()) {
-            warn(
+            found.warn(
                     RsyncLosses.of(Affected.Type.INSTANCE.named(title)),
                     Remark.caution("transfer.move.rsync"));
         }
-        refuseIf(
+        found.refuseIf(
                 Flags.isOn(instance.setting("security.protection.delete")),
                 "transfer.move.protected",
                 title,
                 "security.protection.delete");
-        refuseIf(instance.stateful(), "transfer.move.stateful", title);
+        found.refuseIf(instance.stateful(), "transfer.move.stateful", title);
         if (survey.restarts()) {
-            refuseIf(instance.ephemeral(), "copies.ephemeral", title);
-            refuseIf(
+            found.refuseIf(instance.ephemeral(), "copies.ephemeral", title);
+            found.refuseIf(
                     Flags.isOn(instance.setting("security.protection.start")),
                     "transfer.move.protected",
                     title,
                     "security.protection.start");
-            warn(
+            found.warn(
                     Effect.restarts(Affected.Type.INSTANCE.named(title)),
                     Remark.caution("copies.stops", title));
-            cautions.addAll(ShutdownLimit.remarks(List.of(ShutdownLimit.forDiskWork(instance))));
+            found.cautions()
+                    .addAll(ShutdownLimit.remarks(List.of(ShutdownLimit.forDiskWork(instance))));
         }
-        losses.add(
-                Phrase.of(
-                        survey.deletes() ? "transfer.move.consent" : "transfer.keep.consent",
-                        title));
-        warnOfAny(survey.original().backups(), "copies.backups");
-        effects.add(
-                Effect.of(
-                        Effect.Kind.NOTE,
-                        Affected.Type.INSTANCE.named(title),
-                        "transfer.effect.moves"));
+        found.losses()
+                .add(
+                        Phrase.of(
+                                survey.deletes()
+                                        ? "transfer.move.consent"
+                                        : "transfer.keep.consent",
+                                title));
+        found.warnOfAny(survey.original().backups(), "copies.backups");
+        found.effects()
+                .add(
+                        Effect.of(
+                                Effect.Kind.NOTE,
+                                Affected.Type.INSTANCE.named(title),
+                                "transfer.effect.moves"));
         if (survey.deletes()) {
-            deletes(Affected.Type.BACKUP, title, survey.original().backups());
+            found.deletes(Affected.Type.BACKUP, title, survey.original().backups());
         }
         checkVolumes();
     }
@@ -155,18 +154,19 @@ final class TransferChecks {
         for (var volume : survey.source().volumes()) {
             var others = volume.otherUsers(instance);
             if (!others.isEmpty()) {
-                cautions.add(
-                        Remark.caution(
-                                "transfer.volume.shared",
-                                volume.title(),
-                                String.join(", ", others)));
+                found.cautions()
+                        .add(
+                                Remark.caution(
+                                        "transfer.volume.shared",
+                                        volume.title(),
+                                        String.join(", ", others)));
             } else if (survey.deletedVolumes().contains(volume)) {
 
-                cautions.add(Remark.neutral("transfer.volume.moves", volume.title()));
-                losses.add(Phrase.of("transfer.volume.consent", volume.title()));
+                found.cautions().add(Remark.neutral("transfer.volume.moves", volume.title()));
+                found.losses().add(Phrase.of("transfer.volume.consent", volume.title()));
                 warnOfBackups(volume.title());
             } else {
-                cautions.add(Remark.neutral("transfer.volume.kept", volume.title()));
+                found.cautions().add(Remark.neutral("transfer.volume.kept", volume.title()));
             }
         }
     }
@@ -174,132 +174,65 @@ final class TransferChecks {
     private void warnOfBackups(String volume) {
         var names = survey.source().volumeBackups().get(volume);
         if (names == null) {
-            cautions.add(Remark.caution("transfer.volume.backups.unread", volume));
+            found.cautions().add(Remark.caution("transfer.volume.backups.unread", volume));
         } else if (!names.isEmpty()) {
-            deletes(Affected.Type.BACKUP, volume, names);
-            cautions.add(
-                    Remark.caution("transfer.volume.backups", volume, String.join(", ", names)));
+            found.deletes(Affected.Type.BACKUP, volume, names);
+            found.cautions()
+                    .add(
+                            Remark.caution(
+                                    "transfer.volume.backups", volume, String.join(", ", names)));
         }
     }
 
     private void checkCopy() {
-        if (instance.isRunning()) {
-            cautions.add(Remark.caution("transfer.copy.running", survey.originalTitle()));
+        survey.copying().moment().ifPresent(this::checkMoment);
+        if (survey.mode() != Mode.ARCHIVE) {
+            checkDirectCopy();
+        } else if (survey.exportLosesAcls()) {
+            found.cautions().add(Remark.caution("transfer.copy.shifted"));
+            found.losses().add(Phrase.of("transfer.copy.metadata.consent"));
         }
-        if (Flags.isOn(instance.setting("boot.autostart"))) {
-            cautions.add(Remark.caution("transfer.copy.autostart"));
+        for (var volume : survey.volumes()) {
+            found.cautions()
+                    .add(Remark.neutral("transfer.volume.copied", volume.original().title()));
         }
-        warnOfAny(
+        if (survey.holdsCopy()) {
+            found.cautions().add(Remark.neutral("transfer.copy.held", survey.copyTitle()));
+        }
+        found.warnOfAny(
                 DeviceFilters.names(instance.expandedDevices(), DeviceFilters::isExclusive),
                 "transfer.copy.exclusive");
     }
 
-    private void checkRefresh(InstanceReading earlier) {
-        var title = survey.copyTitle();
-        var copy = earlier.instance();
-        boolean isCopy = CopyMarker.isCopyOf(instance, copy);
-        if (!isCopy && !survey.goesBack()) {
-            obstacles.add(Remark.danger("transfer.refresh.foreign", title, survey.originalTitle()));
-            return;
+    private void checkMoment(SourceMoment moment) {
+        if (!survey.source().rules().blocksExports()) {
+            found.obstacles().addAll(moment.obstacles());
         }
-        var wanted = survey.options().place();
-        refuseIf(!earlier.isStopped(), "transfer.refresh.running", title);
-        refuseIf(
-                !List.of("", earlier.pool()).contains(wanted.pool())
-                        || !List.of("", copy.location()).contains(wanted.member()),
-                "transfer.refresh.place",
-                title);
-        var lowLevel =
-                "restricted.%s.lowlevel"
-                        .formatted(instance.isVirtualMachine() ? "virtual-machines" : "containers");
-        refuseIf(
-                new InternalCapabilities(target.image().server()).updatesOnRefresh()
-                        && survey.targetRules().dropsVolatileKeys(lowLevel),
-                "transfer.refresh.limits",
-                lowLevel);
-        var kind =
-                isCopy && !CopyMarker.wasStarted(instance, copy)
-                        ? Effect.Kind.DATA_CHANGED
-                        : Effect.Kind.DATA_LOST;
-        warn(
-                Effect.of(kind, Affected.Type.INSTANCE.named(title), "effect.overwritten"),
-                Remark.caution("transfer.refresh.overwrites", title));
-        if (!isCopy) {
-            askForOriginal(earlier);
-            return;
-        }
-        var deleted = earlier.snapshotsMissingIn(survey.original());
-        warnOfAny(deleted, "transfer.refresh.snapshots");
-        deletes(Affected.Type.SNAPSHOT, title, deleted);
-        if (CopyMarker.wasStarted(instance, copy)) {
-            cautions.addFirst(Remark.danger("transfer.refresh.started", title));
-            losses.add(Phrase.of("transfer.refresh.consent", title));
-        } else {
-            askForSnapshots(
-                    earlier.snapshots().stream()
-                            .filter(snapshot -> CopyMarker.wasTakenOfCopy(snapshot, instance, copy))
-                            .map(InstanceSnapshot::name)
-                            .filter(deleted::contains)
-                            .sorted()
-                            .toList());
-        }
+        found.effects().addAll(moment.interruptions());
     }
 
-    private void checkReplacement(ReplacedInstance replaced) {
-        var title = survey.copyTitle();
-        var there = replaced.planned();
-        refuseIf(!there.isStopped(), "transfer.back.running", title);
-        refuseIf(
-                target.image().instance(replaced.aside()).isPresent(),
-                "transfer.back.taken",
-                replaced.asideTitle(),
-                title);
-        if (!survey.deletes()) {
-            cautions.add(Remark.caution("transfer.back.kept", title, replaced.asideTitle()));
-            return;
+    private void checkDirectCopy() {
+        found.refuseIf(!survey.volumes().isEmpty(), "transfer.copy.volumes");
+        if (instance.isRunning()) {
+            found.cautions().add(Remark.neutral("transfer.copy.running", survey.originalTitle()));
         }
-        refuseIf(
-                Flags.isOn(there.instance().setting("security.protection.delete")),
-                "transfer.move.protected",
-                title,
-                "security.protection.delete");
-        askForOriginal(there);
-        deletes(Affected.Type.BACKUP, title, there.backups());
-        if (!there.backups().isEmpty()) {
-            cautions.add(
-                    Remark.caution(
-                            "transfer.back.backups", title, String.join(", ", there.backups())));
+        // Servers may fall back to rsync for the changes, whatever the pools are.
+        boolean mayUseRsync =
+                survey.overwritten().isPresent()
+                        && !instance.isVirtualMachine()
+                        && new InternalCapabilities(survey.source().server()).migratesWithRsync();
+        if (survey.serversLoseMetadata() || mayUseRsync) {
+            found.cautions().add(Remark.caution("transfer.move.rsync"));
         }
-    }
-
-    /// Always asks before an instance gives way to its own copy: no record tells what it has
-    /// written since it was copied.
-    private void askForOriginal(InstanceReading there) {
-        var title = survey.copyTitle();
-        var dependent =
-                DeviceFilters.names(there.instance().expandedDevices(), DeviceFilters::isDependent);
-        refuseIf(!dependent.isEmpty(), "copies.dependent", String.join(", ", dependent));
-        cautions.addFirst(Remark.danger("transfer.back.loses", title, survey.originalTitle()));
-        losses.add(Phrase.of("transfer.back.consent", title));
-        askForSnapshots(there.snapshotsMissingIn(survey.original()));
-        effects.add(Effect.overwritten(Affected.Type.INSTANCE.named(title)));
-        deletes(Affected.Type.SNAPSHOT, title, there.snapshotsMissingIn(survey.original()));
-    }
-
-    private void askForSnapshots(List<String> names) {
-        if (!names.isEmpty()) {
-            losses.add(
-                    Phrase.of(
-                            "transfer.snapshots.consent",
-                            survey.copyTitle(),
-                            String.join(", ", names)));
+        if (survey.serversLoseMetadata() && survey.swaps()) {
+            found.losses().add(Phrase.of("transfer.copy.metadata.consent"));
         }
     }
 
     /// Checks the arrival as that of a new instance, on a target without the earlier copy.
     private void checkTarget() {
-        boolean isNew = survey.earlier().isEmpty();
-        boolean needsFreeName = isNew && survey.replaced().isEmpty();
+        boolean isNew = survey.overwritten().isEmpty();
+        boolean needsFreeName = survey.earlier().isEmpty() && survey.replaced().isEmpty();
         var image =
                 target.image()
                         .withInstances(
@@ -321,16 +254,21 @@ final class TransferChecks {
                 .flatMap(Doubt::about)
                 .filter(Doubt.JustSilent.class::isInstance)
                 .ifPresent(doubt -> refuseFor(target.name(), doubt));
-        var check = target.check(image);
-        survey.volumes().forEach(volume -> volume.check(source, check).forEach(this::add));
+        var replaced =
+                survey.former().stream()
+                        .flatMap(former -> former.volumes().stream())
+                        .map(VolumeReading::entity)
+                        .toList();
+        var check = target.check(image, replaced);
+        survey.volumes().forEach(volume -> volume.check(source, check).forEach(found::add));
         long bytes = isNew ? survey.source().bytes() : 0;
         if (survey.mode() == Mode.ARCHIVE) {
             checkImport(check, bytes);
         } else {
-            check.add(instance, survey.place(), survey.rewrite(), bytes).forEach(this::add);
+            check.add(instance, survey.place(), survey.rewrite(), bytes).forEach(found::add);
         }
         if (!isNew || survey.source().bytes() == 0 || !survey.volumes().isEmpty()) {
-            cautions.add(Remark.neutral("transfer.room.unknown"));
+            found.cautions().add(Remark.neutral("transfer.room.unknown"));
         }
     }
 
@@ -339,17 +277,14 @@ final class TransferChecks {
         var content =
                 new ImportLimits.Content(
                         bytes, bytes * (snapshots + 1), snapshots, instance.stateful());
-        check.importCaution(instance, survey.place()).ifPresent(cautions::add);
-        check.add(instance, survey.place(), survey.rewrite(), bytes, content).forEach(this::add);
+        check.importCaution(instance, survey.place()).ifPresent(found.cautions()::add);
+        check.add(instance, survey.place(), survey.rewrite(), bytes, content).forEach(found::add);
         switch (survey.upload()) {
             case DIRECT -> {}
-            case CERTIFICATE -> add(Remark.neutral("restore.note.certificate", survey.copyTitle()));
-            case MOVE -> add(Remark.caution("transfer.relayed", survey.place().member()));
+            case CERTIFICATE ->
+                    found.add(Remark.neutral("restore.note.certificate", survey.copyTitle()));
+            case MOVE -> found.add(Remark.caution("transfer.relayed", survey.place().member()));
         }
-    }
-
-    private void add(Remark remark) {
-        (remark.tone() == Tone.DANGER ? obstacles : cautions).add(remark);
     }
 
     /// Warns of the keys that only snapshots have, and that the target lacks.
@@ -357,7 +292,7 @@ final class TransferChecks {
         var config = new HashMap<String, String>();
         survey.original().snapshots().forEach(snapshot -> config.putAll(snapshot.config()));
         config.keySet().removeAll(instance.config().keySet());
-        warnOfAny(
+        found.warnOfAny(
                 survey.translation().keys().dropped("instance", config), "transfer.snapshots.keys");
     }
 
@@ -366,42 +301,22 @@ final class TransferChecks {
     }
 
     private void refuseFor(String cluster, Doubt doubt) {
-        obstacles.add(Remark.danger("transfer.unread", cluster, DoubtTexts.of(doubt)));
+        found.obstacles().add(Remark.danger("transfer.unread", cluster, DoubtTexts.of(doubt)));
     }
 
     private void checkDisks() {
         var dependent = DeviceFilters.names(instance.expandedDevices(), DeviceFilters::isDependent);
-        refuseIf(!dependent.isEmpty(), "copies.dependent", String.join(", ", dependent));
+        found.refuseIf(!dependent.isEmpty(), "copies.dependent", String.join(", ", dependent));
         var attached =
                 DeviceFilters.names(
                         instance.expandedDevices(),
                         disk ->
                                 DeviceFilters.isAttachedDisk(disk)
-                                        && !(survey.moves() && DeviceFilters.isVolume(disk)));
-        warnOfAny(attached, "transfer.disks");
+                                        && (survey.source().volumes().isEmpty()
+                                                || !DeviceFilters.isVolume(disk)));
+        found.warnOfAny(attached, "transfer.disks");
         if (survey.moves() && !attached.isEmpty()) {
-            losses.add(Phrase.of("transfer.disks.consent", String.join(", ", attached)));
-        }
-    }
-
-    private void refuseIf(boolean applies, String key, Object... arguments) {
-        if (applies) {
-            obstacles.add(Remark.danger(key, arguments));
-        }
-    }
-
-    private void deletes(Affected.Type type, String owner, List<String> names) {
-        names.forEach(name -> effects.add(Effect.deleted(type.named(owner + "/" + name))));
-    }
-
-    private void warn(Effect effect, Remark caution) {
-        cautions.add(caution);
-        effects.add(effect.withGrounds(List.of(caution)));
-    }
-
-    private void warnOfAny(List<String> names, String key) {
-        if (!names.isEmpty()) {
-            cautions.add(Remark.caution(key, String.join(", ", names)));
+            found.losses().add(Phrase.of("transfer.disks.consent", String.join(", ", attached)));
         }
     }
 }

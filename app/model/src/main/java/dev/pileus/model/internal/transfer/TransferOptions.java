@@ -18,18 +18,24 @@ public record TransferOptions(Kind kind, Mode mode, ImportTarget place, Path fol
     /// What happens to the original and to an earlier copy.
     public enum Kind {
         COPY,
-        /// Overwrites an earlier copy, or creates it.
+        /// Replaces an earlier copy and its volumes, or creates them.
         REFRESH,
+        /// Has the servers send the root disk's changes into an earlier copy, or creates it.
+        INCREMENTAL,
         MOVE;
 
         public String id() {
             return name().toLowerCase(Locale.ROOT);
         }
+
+        boolean refreshes() {
+            return this == REFRESH || this == INCREMENTAL;
+        }
     }
 
     /// How the data reaches the target.
     public enum Mode {
-        /// The first of pull, push and relay that connects; an archive between different products.
+        /// The first of pull, push and relay that connects; an archive where those lose something.
         AUTO,
         PULL,
         PUSH,

@@ -80,7 +80,13 @@ public record TransferPlan(
                                         + one.createdAt()
                                         + " "
                                         + one.lastUsedAt());
-        return Stream.concat(overwritten, survey.volumes().stream().map(VolumeCopy::identity))
+        var written =
+                survey.former().stream()
+                        .flatMap(former ->
+                                former.writtenDisks().stream()
+                                        .map(disk -> disk + " " + former.digests().get(disk)));
+        return Stream.of(overwritten, written, survey.volumes().stream().map(VolumeCopy::identity))
+                .flatMap(Function.identity())
                 .toList();
     }
 
@@ -119,11 +125,18 @@ public record TransferPlan(
                             new Phrase.Joined(" ", survey.uncomparable())));
         }
         var key = survey.moves() ? "transfer.verifies.move" : "transfer.verifies.copy";
-        return List.of(new Remark(Tone.NEUTRAL, Phrase.of(key), Phrase.of(key + ".detail")));
+        var detail = key + (survey.comparesCopy() ? ".files" : ".detail");
+        return List.of(new Remark(Tone.NEUTRAL, Phrase.of(key), Phrase.of(detail)));
     }
 
     @Override
     public List<Step> steps() {
+        if (survey.swaps()) {
+            return Stream.of(CopyRun.Stage.values())
+                    .filter(stage -> stage.isPartOf(survey))
+                    .map(stage -> stage.step(survey))
+                    .toList();
+        }
         return Stream.of(Stage.values())
                 .filter(stage ->
                         switch (stage) {
@@ -188,6 +201,12 @@ public record TransferPlan(
         }
         try (target) {
             var context = StepContext.of(permit, progress);
+            if (survey.swaps()) {
+                var run = new CopyRun(survey, permit, target.api(), progress);
+                Function<Step, ContextTask> stages =
+                        step -> attempt -> run.run((CopyRun.Stage) step.task(), attempt);
+                return run.supervise(() -> PlanRuns.runSteps(this, context, progress, stages));
+            }
             var run =
                     new TransferRun(
                             survey,

@@ -29,7 +29,7 @@ public record TransferRequest(InstanceKey instance, OtherCluster target, Transfe
 
     @Override
     public TransferSurvey read(Sources sources, ClusterImage image) {
-        return TransferSurvey.read(sources.connection(), instance, target.read(sources), options);
+        return TransferSurvey.read(sources, instance, target.read(sources), options);
     }
 
     @Override
@@ -45,6 +45,12 @@ public record TransferRequest(InstanceKey instance, OtherCluster target, Transfe
         }
         if (survey.moves() || survey.earlier().isPresent()) {
             there = there.and(Right.EDIT, copy);
+        }
+        if (survey.former().isPresent()) {
+            there = there.and(Right.DELETE, copy);
+            for (var volume : survey.former().get().volumes()) {
+                there = there.and(Right.EDIT, volume.entity()).and(Right.DELETE, volume.entity());
+            }
         }
         var replaced = survey.replaced();
         if (replaced.isPresent()) {

@@ -16,17 +16,20 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// One run of a [TransferPlan]. After a failure it restores the original's state, unless the files
-/// differ or the copy has taken over, and reports what both clusters hold. On the target it deletes
-/// only a [ReplacedInstance]. At no time can both instances of a move start by themselves.
+/// One run of a move or an incremental refresh. After a failure it restores the original's state,
+/// unless the files differ or the copy has taken over, and reports what both clusters hold. On the
+/// target it deletes only a [ReplacedInstance]. At no time can both instances of a move start by
+/// themselves.
 final class TransferRun {
 
     private static final Duration TIMEOUT = Duration.ofHours(6);
@@ -182,16 +185,20 @@ final class TransferRun {
             data.sendArchive(sent, context);
             return;
         }
-        new ServerMigration(survey, context, target, progress).run();
+        var wanted = new WantedCopy(survey);
+        new ServerMigration(survey, wanted.definition(), context, target, progress).run();
         if (!survey.moves()) {
             var now = target.instances().get(copy.project(), copy.name());
+            var lastStart =
+                    survey.earlier().map(one -> one.instance().lastUsedAt()).orElse(Instant.EPOCH);
+            var unread = CopyRecord.of(survey.makesStandby(), Map.of(), Map.of());
             context.withServer(target)
                     .finish(
                             target.instances()
                                     .update(
                                             copy.project(),
                                             copy.name(),
-                                            new WantedCopy(survey).update(now.value()),
+                                            wanted.update(now.value(), lastStart, unread),
                                             now.etag()),
                             TIMEOUT);
         }
@@ -240,7 +247,14 @@ final class TransferRun {
 
     private void releaseCopy(StepContext context) {
         custody = Custody.PASSING;
-        AutostartHold.apply(context.withServer(target), copy, AutostartHold::released);
+        AutostartHold.apply(context.withServer(target), copy, TransferRun::inService);
+    }
+
+    /// Returns the keys of a moved instance, which is no standby even if its original was one.
+    private static Map<String, String> inService(Map<String, String> config) {
+        var released = AutostartHold.released(config);
+        released.remove(CopyRecord.KEY);
+        return released;
     }
 
     private void requireOriginalUntouched() {

@@ -12,7 +12,7 @@ import java.util.Map;
 /// @param rules of the original's project
 /// @param driver of the original's pool
 /// @param bytes the used size of the root disk; 0 if the server does not tell it
-/// @param volumes those that move with the original
+/// @param volumes those that are sent with the original
 /// @param volumeBackups their stored backups, by title; lacks a volume whose list was not read
 record TransferSource(
         String name,
@@ -23,10 +23,11 @@ record TransferSource(
         List<VolumeReading> volumes,
         Map<String, List<String>> volumeBackups) {
     static TransferSource read(
-            ClusterConnection source, InstanceReading original, long bytes, boolean moves) {
+            ClusterConnection source, InstanceReading original, long bytes, boolean withVolumes) {
         var api = source.api();
         var instance = original.instance();
-        List<VolumeReading> volumes = moves ? VolumeReading.attached(api, instance) : List.of();
+        List<VolumeReading> volumes =
+                withVolumes ? VolumeReading.attached(api, instance) : List.of();
         var backups = new HashMap<String, List<String>>();
         volumes.forEach(
                 one -> one.storedBackups(api).ifPresent(names -> backups.put(one.title(), names)));

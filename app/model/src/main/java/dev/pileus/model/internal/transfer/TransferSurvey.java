@@ -4,7 +4,6 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.api.StoragePool;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.exports.ImportPlan;
 import dev.pileus.model.internal.backup.restore.ConfigRewrite;
 import dev.pileus.model.internal.backup.restore.ImportTarget;
@@ -12,6 +11,7 @@ import dev.pileus.model.internal.backup.restore.KeyTranslation;
 import dev.pileus.model.internal.backup.restore.MemberUpload;
 import dev.pileus.model.internal.instances.copies.DeviceFilters;
 import dev.pileus.model.internal.maintenance.RsyncLosses;
+import dev.pileus.model.internal.planning.Sources;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.internal.stored.Stored;
@@ -43,13 +43,12 @@ public record TransferSurvey(
         ConfigRewrite translation,
         NetworkRules networkRules,
         MemberUpload upload,
-        TransferOptions options) {
+        TransferOptions options,
+        CopyFacts copying) {
 
     static TransferSurvey read(
-            ClusterConnection source,
-            InstanceKey key,
-            TransferTarget target,
-            TransferOptions options) {
+            Sources sources, InstanceKey key, TransferTarget target, TransferOptions options) {
+        var source = sources.connection();
         var original = InstanceReading.read(source.api(), key);
         var state = source.api().instances().state(key.project(), key.name());
         long bytes =
@@ -77,7 +76,7 @@ public record TransferSurvey(
             var survey =
                     new TransferSurvey(
                             TransferSource.read(
-                                    source, original, bytes, options.kind() == Kind.MOVE),
+                                    source, original, bytes, options.kind() != Kind.INCREMENTAL),
                             original,
                             target,
                             occupant,
@@ -89,27 +88,74 @@ public record TransferSurvey(
                                     connection.api(),
                                     options.place().project()),
                             MemberUpload.DIRECT,
-                            options);
+                            options,
+                            CopyFacts.NONE);
             var member = survey.place().member();
-            return survey.mode() == Mode.ARCHIVE
-                            && ImportPlan.members(target.image()).contains(member)
-                    ? survey.with(MemberUpload.to(connection.api(), member))
-                    : survey;
+            return survey.with(
+                    survey.mode() == Mode.ARCHIVE
+                                    && ImportPlan.members(target.image()).contains(member)
+                            ? MemberUpload.to(connection.api(), member)
+                            : MemberUpload.DIRECT,
+                    survey.swaps()
+                            ? CopyFacts.read(survey, sources, connection.api())
+                            : CopyFacts.NONE);
         }
     }
 
-    private TransferSurvey with(MemberUpload way) {
+    TransferSurvey with(MemberUpload way, CopyFacts facts) {
         return new TransferSurvey(
-                source, original, target, occupant, translation, networkRules, way, options);
+                source, original, target, occupant, translation, networkRules, way, options, facts);
     }
 
     Instance instance() {
         return original.instance();
     }
 
-    /// Returns the instance that a refresh will overwrite.
+    /// Returns the instance that a refresh will replace or overwrite.
     Optional<InstanceReading> earlier() {
-        return occupant.filter(_ -> options.kind() == Kind.REFRESH);
+        return occupant.filter(_ -> options.kind().refreshes());
+    }
+
+    /// Returns the instance that an incremental refresh will write into.
+    Optional<InstanceReading> overwritten() {
+        return earlier().filter(_ -> !swaps());
+    }
+
+    Optional<FormerCopy> former() {
+        return copying.former();
+    }
+
+    /// Returns whether the copy arrives under a temporary name, and gets its own once verified.
+    boolean swaps() {
+        return options.kind() == Kind.COPY || options.kind() == Kind.REFRESH;
+    }
+
+    /// Returns whether the files of such a copy are compared with its archives.
+    boolean comparesCopy() {
+        return swaps() && mode() == Mode.ARCHIVE && !targetRules().blocksExports();
+    }
+
+    /// Returns false if an original gets its copy's files back. After that, each of the two is
+    /// marked as a copy of the other, and only its record tells which is which.
+    boolean makesStandby() {
+        return earlier()
+                .map(InstanceReading::instance)
+                .map(there ->
+                        CopyRecord.read(there)
+                                .map(CopyRecord::standby)
+                                .orElse(CopyMarker.isCopyOf(instance(), there)))
+                .orElse(true);
+    }
+
+    /// Returns whether the copy arrives without autostart, since the other instance is in service.
+    boolean holdsCopy() {
+        return moves() || makesStandby() || instance().isUp();
+    }
+
+    /// Returns the key of a restricted project that allows volatile keys for this instance.
+    String lowLevelKey() {
+        return "restricted.%s.lowlevel"
+                .formatted(instance().isVirtualMachine() ? "virtual-machines" : "containers");
     }
 
     /// Returns whether the instance was copied from the one that it is now sent onto.
@@ -174,11 +220,15 @@ public record TransferSurvey(
         if (targetRules().blocksExports()) {
             reasons.add(Phrase.of("transfer.blind.project", target.name()));
         }
-        if (!new InternalCapabilities(source.server()).exportsShiftedAcls()
-                && Exportable.of(original).isShifted()) {
+        if (exportLosesAcls()) {
             reasons.add(Phrase.of("transfer.blind.acls"));
         }
         return reasons;
+    }
+
+    boolean exportLosesAcls() {
+        return !new InternalCapabilities(source.server()).exportsShiftedAcls()
+                && Exportable.of(original).isShifted();
     }
 
     /// Returns whether a move will compare the files, and delete the original if they are equal.
@@ -186,6 +236,8 @@ public record TransferSurvey(
         return moves() && uncomparable().isEmpty();
     }
 
+    /// Returns the volumes to send. A copy uses an ISO volume that the target has, which is
+    /// read-only.
     List<VolumeCopy> volumes() {
         var place = place();
         return source.volumes().stream()
@@ -197,6 +249,10 @@ public record TransferSurvey(
                                         one.volume().name(),
                                         pools().getOrDefault(one.pool(), one.pool()),
                                         place.member())))
+                .filter(copy ->
+                        moves()
+                                || !Exportable.of(copy.original()).isIso()
+                                || !target.volumes().contains(copy.place().volume()))
                 .toList();
     }
 
@@ -244,9 +300,13 @@ public record TransferSurvey(
         if (options.mode() != Mode.AUTO) {
             return options.mode();
         }
+        if (options.kind() == Kind.INCREMENTAL) {
+            return crossesProducts() ? Mode.ARCHIVE : Mode.AUTO;
+        }
         return crossesProducts()
-                        || (options.kind() != Kind.REFRESH && !foreignSnapshots().isEmpty())
-                        || (moves() && serversLoseMetadata() && allowsArchive())
+                        || !foreignSnapshots().isEmpty()
+                        || (swaps() && !volumes().isEmpty())
+                        || (serversLoseMetadata() && allowsArchive())
                 ? Mode.ARCHIVE
                 : Mode.AUTO;
     }
@@ -316,13 +376,15 @@ public record TransferSurvey(
         return pools;
     }
 
-    /// Returns the translation with the pools. A moving volume that a profile attaches becomes the
+    /// Returns the translation with the pools. A sent volume that a profile attaches becomes the
     /// copy's own device, since the target's profile cannot know it.
     ConfigRewrite rewrite() {
         var mapped = translation.withPools(pools());
         var inherited = new HashMap<>(instance().expandedDevices());
         inherited.keySet().removeAll(instance().devices().keySet());
-        inherited.values().removeIf(device -> !moves() || !DeviceFilters.isVolume(device));
+        inherited
+                .values()
+                .removeIf(device -> source.volumes().isEmpty() || !DeviceFilters.isVolume(device));
         return new ConfigRewrite(
                 mapped.keys(),
                 mapped.pools(),

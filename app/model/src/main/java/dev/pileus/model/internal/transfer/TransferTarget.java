@@ -14,6 +14,7 @@ import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,7 +62,14 @@ public record TransferTarget(
 
     /// Returns a check of arrivals against a state of this cluster.
     TargetCheck check(ClusterImage state) {
-        return new TargetCheck(state, state.definitions(), volumes, standaloneSpace);
+        return check(state, List.of());
+    }
+
+    /// Returns such a check in which some volumes have given up their names.
+    TargetCheck check(ClusterImage state, List<Entity.Volume> replaced) {
+        var remaining = new HashSet<>(volumes);
+        replaced.forEach(remaining::remove);
+        return new TargetCheck(state, state.definitions(), remaining, standaloneSpace);
     }
 
     /// Returns the chosen member, or else an online one, preferably the one that answers; empty on

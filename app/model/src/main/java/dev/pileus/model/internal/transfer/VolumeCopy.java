@@ -15,7 +15,7 @@ import dev.pileus.model.text.Remark;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The copy of one custom volume to another cluster, by an archive and never over another volume.
+/// The copy of one custom volume to another cluster, by an archive.
 record VolumeCopy(VolumeReading original, ImportTarget place) {
     Footprint footprint(TransferTarget target) {
         return Footprint.of(Right.BACKUPS, original.entity())
@@ -67,11 +67,17 @@ record VolumeCopy(VolumeReading original, ImportTarget place) {
     /// @throws FailedException if it lacks a key or a snapshot
     Exportable verify(ServerApi target) {
         var arrived = VolumeReading.read(target, place.volume());
-        var missing = original.missingIn(arrived);
+        requireWhole(arrived, original.snapshots());
+        return Exportable.of(arrived);
+    }
+
+    /// Fails if a copy lacks a key of the original, or one of the given snapshots.
+    void requireWhole(VolumeReading arrived, List<String> snapshots) {
+        var missing =
+                new VolumeReading(original.pool(), original.volume(), snapshots).missingIn(arrived);
         if (!missing.isEmpty()) {
             throw new FailedException(
                     Phrase.of("transfer.differs", copyTitle() + ": " + String.join(", ", missing)));
         }
-        return Exportable.of(arrived);
     }
 }

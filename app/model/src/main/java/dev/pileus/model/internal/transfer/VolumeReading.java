@@ -38,23 +38,25 @@ record VolumeReading(String pool, StorageVolume volume, List<String> snapshots) 
                             found.isEmpty() ? "plan.missing" : "transfer.volume.ambiguous",
                             wanted.pool() + "/" + wanted.name()));
         }
-        var one = found.getFirst();
-        // LXD 5.0 does not name the project.
-        var volume =
-                new StorageVolume(
-                        one.config(),
-                        one.description(),
-                        one.name(),
-                        one.type(),
-                        one.usedBy(),
-                        one.location(),
-                        one.contentType(),
-                        one.project().isEmpty() ? wanted.project() : one.project(),
-                        one.createdAt());
+        var volume = inProject(found.getFirst(), wanted.project());
         return new VolumeReading(
                 wanted.pool(),
                 volume,
                 server.volumes().snapshots(wanted.pool(), volume).stream().sorted().toList());
+    }
+
+    /// Completes a listed volume, since LXD 5.0 does not name the project.
+    static StorageVolume inProject(StorageVolume listed, String project) {
+        return new StorageVolume(
+                listed.config(),
+                listed.description(),
+                listed.name(),
+                listed.type(),
+                listed.usedBy(),
+                listed.location(),
+                listed.contentType(),
+                listed.project().isEmpty() ? project : listed.project(),
+                listed.createdAt());
     }
 
     /// Reads the volumes that an instance or its profiles attach; blocks.
@@ -101,6 +103,10 @@ record VolumeReading(String pool, StorageVolume volume, List<String> snapshots) 
 
     String title() {
         return pool + "/" + volume.name();
+    }
+
+    boolean isUsedBy(Instance instance) {
+        return volume.usedBy().stream().anyMatch(url -> isUrlOf(instance, url));
     }
 
     /// Returns what uses it besides one instance, such as `profiles/web`.

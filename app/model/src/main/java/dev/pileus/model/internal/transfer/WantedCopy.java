@@ -23,11 +23,12 @@ record WantedCopy(TransferSurvey survey) {
                     "volatile\\.(apply_template|cloud-init\\.instance-id|uuid|bus\\.mode"
                             + "|.+\\.(hwaddr|name|bus))");
 
-    /// Returns the request for the copy. LXD 6.8 and later apply that of a refresh as an update, so
-    /// it has the earlier copy's volatile keys, and its marker in case the refresh is interrupted.
+    /// Returns the request for the copy. LXD 6.8 and later apply that of an incremental refresh as
+    /// an update, so it has the earlier copy's volatile keys, and its marker in case the refresh is
+    /// interrupted.
     NewInstance definition() {
         var applies = new InternalCapabilities(survey.target().image().server()).updatesOnRefresh();
-        var earlier = survey.earlier().filter(_ -> applies).map(InstanceReading::instance);
+        var earlier = survey.overwritten().filter(_ -> applies).map(InstanceReading::instance);
         var original = survey.instance();
         return new NewInstance(
                 survey.place().name(),
@@ -43,13 +44,12 @@ record WantedCopy(TransferSurvey survey) {
                 false);
     }
 
-    /// Returns the update that marks a copy and completes a refresh, in which servers only replace
-    /// the files. The copy keeps its own volatile keys.
-    InstanceUpdate update(Instance copy) {
+    /// Returns the update that gives a copy its configuration and its marks, once it has its files.
+    /// The copy keeps its own volatile keys.
+    InstanceUpdate update(Instance copy, Instant lastStart, CopyRecord files) {
         var wanted = definition();
         var config = configOver(copy);
-        var lastStart =
-                survey.earlier().map(one -> one.instance().lastUsedAt()).orElse(Instant.EPOCH);
+        config.put(CopyRecord.KEY, files.text());
         config.put(CopyMarker.KEY, CopyMarker.value(survey.instance(), copy, lastStart));
         return new InstanceUpdate(
                 wanted.architecture(),
@@ -77,7 +77,8 @@ record WantedCopy(TransferSurvey survey) {
                                 && !OF_DISK.matcher(key).matches()
                                 && !(survey.moves() && OF_IDENTITY.matcher(key).matches()));
         config.remove(CopyMarker.KEY);
-        return survey.moves() ? AutostartHold.held(config) : config;
+        config.remove(CopyRecord.KEY);
+        return survey.holdsCopy() ? AutostartHold.held(config) : AutostartHold.released(config);
     }
 
     /// Adds a root disk unless the instance has its own, or the target's profiles name the pool.

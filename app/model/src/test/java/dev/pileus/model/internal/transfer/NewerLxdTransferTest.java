@@ -28,12 +28,12 @@ class NewerLxdTransferTest {
     void aRefreshThatUpdatesTheCopyKeepsItsIdentityAndMarker() {
         var target = withCopy().extension("instance_refresh_config");
 
-        assertThat(new WantedCopy(survey(Kind.REFRESH, WEB, target)).definition().config())
+        assertThat(new WantedCopy(survey(Kind.INCREMENTAL, WEB, target)).definition().config())
                 .containsEntry("volatile.uuid", "own")
                 .containsEntry("volatile.idmap.next", "[]")
                 .containsEntry(CopyMarker.KEY, MARKER)
                 .doesNotContainKey("user.stale");
-        assertThat(new WantedCopy(survey(Kind.REFRESH, WEB, withCopy())).definition().config())
+        assertThat(new WantedCopy(survey(Kind.INCREMENTAL, WEB, withCopy())).definition().config())
                 .doesNotContainKeys("volatile.uuid", CopyMarker.KEY);
     }
 
@@ -50,7 +50,7 @@ class NewerLxdTransferTest {
     void onlyAnArchiveTranslatesSnapshots() {
         assertThat(withSnapshot(Kind.COPY, "limits.cpu").mode()).isEqualTo(Mode.AUTO);
         assertThat(withSnapshot(Kind.COPY, "security.secureboot").mode()).isEqualTo(Mode.ARCHIVE);
-        assertThat(obstacles(withSnapshot(Kind.REFRESH, "security.secureboot")))
+        assertThat(obstacles(withSnapshot(Kind.INCREMENTAL, "security.secureboot")))
                 .contains("keys of these snapshots: s1.");
     }
 
@@ -109,7 +109,7 @@ class NewerLxdTransferTest {
     private static String refreshObstacles(Map<String, String> project, String... extensions) {
         return obstacles(
                 survey(
-                        Kind.REFRESH,
+                        Kind.INCREMENTAL,
                         WEB,
                         withCopy().extension(extensions).project("default", project)));
     }
@@ -141,7 +141,8 @@ class NewerLxdTransferTest {
                         new KeyTranslation(Map.of(), "devlxd", FirmwareKeys.BOOT_MODE)),
                 plain.networkRules(),
                 plain.upload(),
-                plain.options());
+                plain.options(),
+                plain.copying());
     }
 
     private static String obstacles(TransferSurvey survey) {

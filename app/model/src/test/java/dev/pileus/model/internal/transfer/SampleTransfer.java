@@ -15,8 +15,10 @@ import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Remark;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -61,25 +63,40 @@ final class SampleTransfer {
                         Mode.AUTO,
                         new ImportTarget("default", "web", "", member),
                         Path.of("unused"));
-        return new TransferSurvey(
-                source,
-                reading(original.instance()),
-                new TransferTarget(
-                        "b",
-                        ConnectionMark.NONE,
-                        image,
-                        Set.of(),
-                        Map.of(),
-                        () -> {
-                            throw new AssertionError("connected");
-                        }),
-                image.instance(options.copy())
-                        .filter(_ -> kind != Kind.COPY)
-                        .map(SampleTransfer::reading),
-                ConfigRewrite.NONE,
-                NetworkRules.NONE,
+        var survey =
+                new TransferSurvey(
+                        source,
+                        reading(original.instance()),
+                        new TransferTarget(
+                                "b",
+                                ConnectionMark.NONE,
+                                image,
+                                Set.of(),
+                                Map.of(),
+                                () -> {
+                                    throw new AssertionError("connected");
+                                }),
+                        image.instance(options.copy())
+                                .filter(_ -> kind != Kind.COPY)
+                                .map(SampleTransfer::reading),
+                        ConfigRewrite.NONE,
+                        NetworkRules.NONE,
+                        MemberUpload.DIRECT,
+                        options,
+                        CopyFacts.NONE);
+        var former =
+                survey.earlier()
+                        .filter(_ -> survey.swaps())
+                        .map(earlier ->
+                                new FormerCopy(
+                                        earlier,
+                                        List.of(),
+                                        Map.of(),
+                                        FormerCopy.knowledge(survey, earlier, List.of()),
+                                        Map.of()));
+        return survey.with(
                 MemberUpload.DIRECT,
-                options);
+                new CopyFacts(Optional.empty(), former, InstantSource.system()));
     }
 
     static InstanceReading reading(Instance instance) {

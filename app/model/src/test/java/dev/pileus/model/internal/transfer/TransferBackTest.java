@@ -39,7 +39,7 @@ class TransferBackTest {
             new ReplacedInstance("b", SampleTransfer.reading(ORIGINAL.instance()));
 
     @ParameterizedTest
-    @EnumSource(names = {"REFRESH", "MOVE"})
+    @EnumSource(names = {"REFRESH", "INCREMENTAL", "MOVE"})
     void needsConsentToTheLossOfTheOriginal(Kind kind) {
         var plan = plan(kind, COPY, holding(ORIGINAL));
 
@@ -52,7 +52,7 @@ class TransferBackTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"REFRESH", "MOVE"})
+    @EnumSource(names = {"REFRESH", "INCREMENTAL", "MOVE"})
     void refusesANamesakeACopyOfTheCopyAndARunningOriginal(Kind kind) {
         var unrelated = "not marked|already in use";
         var second = COPY.with(CopyMarker.KEY, "1 u1 default/spare 0 0");
@@ -61,6 +61,27 @@ class TransferBackTest {
                 .containsPattern(unrelated);
         assertThat(obstacles(kind, second, holding(ORIGINAL))).containsPattern(unrelated);
         assertThat(obstacles(kind, COPY, holding(SampleTransfer.WEB))).contains("must be stopped");
+    }
+
+    @Test
+    void givesAutostartBackOnlyToTheOriginalOfAStoppedCopy() {
+        var held = COPY.with("boot.autostart", "false").with("user.pileus.autostart", "1:true");
+        var stopped = held.status(StatusCode.STOPPED);
+        var markedBack = ORIGINAL.with(CopyMarker.KEY, "1 u2 default/web 0 0");
+
+        assertThat(autostart(stopped, ORIGINAL)).isEqualTo("true");
+        assertThat(autostart(held, ORIGINAL)).isEqualTo("false");
+        assertThat(autostart(stopped, recorded(markedBack, false))).isEqualTo("true");
+        assertThat(autostart(stopped, recorded(markedBack, true))).isEqualTo("false");
+    }
+
+    private static Guest recorded(Guest guest, boolean standby) {
+        return guest.with(CopyRecord.KEY, CopyRecord.of(standby, Map.of(), Map.of()).text());
+    }
+
+    private static String autostart(Guest sent, Guest there) {
+        var survey = SampleTransfer.survey(Kind.REFRESH, sent, holding(there));
+        return new WantedCopy(survey).definition().config().getOrDefault("boot.autostart", "");
     }
 
     @Test

@@ -128,6 +128,39 @@ class TransferChecksTest {
     }
 
     @Test
+    void keepsACopyWithoutARecordOfItsFiles() {
+        var unrecorded = plan(Kind.REFRESH, WEB, marked("1 u1 default/web 0 0"));
+        assertThat(unrecorded.steps())
+                .map(StepPlan.Step::task)
+                .doesNotContain(CopyRun.Stage.DISCARD);
+        assertThat(text(unrecorded.cautions())).contains("kept under another name");
+        assertThat(plan(Kind.REFRESH, WEB, marked("1 u1 default/web 0 5")).steps())
+                .map(StepPlan.Step::task)
+                .containsExactly(
+                        CopyRun.Stage.SEND,
+                        CopyRun.Stage.VERIFY,
+                        CopyRun.Stage.SWAP,
+                        CopyRun.Stage.DISCARD);
+    }
+
+    @Test
+    void copiesByArchiveOrAsksWhereTheServersWouldUseRsync() {
+        var restricted = source("dir", Map.of("restricted", "true"));
+        for (var kind : List.of(Kind.COPY, Kind.REFRESH)) {
+            assertThat(survey(kind, WEB, cluster()).mode()).isEqualTo(Mode.AUTO);
+            assertThat(survey(kind, WEB, cluster(), source("dir", Map.of())).mode())
+                    .isEqualTo(Mode.ARCHIVE);
+            assertThat(
+                            new TransferChecks(
+                                            survey(kind, WEB, cluster(), restricted),
+                                            cluster().image())
+                                    .plan()
+                                    .losses())
+                    .containsExactly(Phrase.of("transfer.copy.metadata.consent"));
+        }
+    }
+
+    @Test
     void namesWhatOnlySnapshotsWouldLose() {
         var snapshot =
                 Json.mapper()
@@ -153,7 +186,8 @@ class TransferChecksTest {
                         ConfigRewrite.NONE.withKeys(keys),
                         plain.networkRules(),
                         plain.upload(),
-                        plain.options());
+                        plain.options(),
+                        plain.copying());
 
         assertThat(text(new TransferChecks(survey, cluster().image()).plan().cautions()))
                 .contains("does not know: ubuntu_pro.guest_attach.");

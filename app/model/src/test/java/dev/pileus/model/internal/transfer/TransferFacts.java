@@ -29,7 +29,8 @@ public final class TransferFacts {
                         ConfigRewrite.NONE,
                         NetworkRules.NONE,
                         MemberUpload.DIRECT,
-                        request.options());
+                        request.options(),
+                        CopyFacts.NONE);
         return PlanFacts.of(source, "").with(request, survey);
     }
 

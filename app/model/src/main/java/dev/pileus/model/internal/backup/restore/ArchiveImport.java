@@ -40,13 +40,25 @@ public sealed interface ArchiveImport extends ContextTask {
     /// @param source the instance as the server that exported it has described it
     static ArchiveImport ofInstance(
             ArchiveSource file, ImportTarget target, ConfigRewrite rewrite, Instance source) {
-        return new OfInstance(file, target, rewrite, source, Options.DEFAULT);
+        return ofInstance(file, target, rewrite, source, InstanceOverrides.NONE);
+    }
+
+    /// Returns such an import, in which the instance has other keys and devices from the start.
+    static ArchiveImport ofInstance(
+            ArchiveSource file,
+            ImportTarget target,
+            ConfigRewrite rewrite,
+            Instance source,
+            InstanceOverrides overrides) {
+        var options = new Options(InstantSource.system(), Optional.empty(), false, overrides);
+        return new OfInstance(file, target, rewrite, source, options);
     }
 
     /// Returns the import of an instance that, like its snapshots, has no profiles and only the
     /// keys and devices of `definition`.
     static ArchiveImport ofReplaced(ArchiveSource file, ImportTarget target, Instance definition) {
-        var options = new Options(InstantSource.system(), Optional.empty(), true);
+        var options =
+                new Options(InstantSource.system(), Optional.empty(), true, InstanceOverrides.NONE);
         return new OfInstance(file, target, ConfigRewrite.NONE, definition, options);
     }
 
@@ -60,9 +72,11 @@ public sealed interface ArchiveImport extends ContextTask {
     /// @param time tells which expiry dates have passed
     /// @param planned the way that the plan has named; empty for the best one
     /// @param replaces see [#ofReplaced]
-    record Options(InstantSource time, Optional<MemberUpload> planned, boolean replaces) {
-        static final Options DEFAULT = new Options(InstantSource.system(), Optional.empty(), false);
-    }
+    record Options(
+            InstantSource time,
+            Optional<MemberUpload> planned,
+            boolean replaces,
+            InstanceOverrides overrides) {}
 
     ArchiveSource file();
 
@@ -112,7 +126,8 @@ public sealed interface ArchiveImport extends ContextTask {
                 return calls.importIso(
                         project, target.pool(), target.member(), file, target.name(), sent);
             }
-            var archive = new ArchiveRewrite(ConfigRewrite.NONE, Set.of(), time.instant());
+            var archive =
+                    new ArchiveRewrite(ConfigRewrite.NONE, InstanceOverrides.NONE, time.instant());
             if (!target.nameFitsHeader()) {
                 return calls.importVolume(
                         project,
@@ -162,7 +177,7 @@ public sealed interface ArchiveImport extends ContextTask {
             var archive =
                     new ArchiveRewrite(
                             rewrite,
-                            direct ? Set.of() : volumeDevices(),
+                            options.overrides().turningOff(direct ? Set.of() : volumeDevices()),
                             options.time().instant(),
                             Optional.of(source).filter(_ -> options.replaces()));
             var place = direct ? target : target.on("");
@@ -264,6 +279,7 @@ public sealed interface ArchiveImport extends ContextTask {
             return source.expandedDevices().entrySet().stream()
                     .filter(one -> new DeviceReferences(one.getValue()).needsVolume())
                     .map(Map.Entry::getKey)
+                    .filter(name -> !options.overrides().devices().containsKey(name))
                     .collect(Collectors.toSet());
         }
     }

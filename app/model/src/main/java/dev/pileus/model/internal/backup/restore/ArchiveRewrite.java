@@ -11,7 +11,6 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.exports.ArchiveConversion;
 import dev.pileus.model.internal.exports.ArchiveSource;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
-import dev.pileus.model.internal.instances.copies.TwinDevices;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.time.Instant;
@@ -19,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 
@@ -27,14 +25,17 @@ import java.util.function.LongConsumer;
 /// servers' override headers cannot do that: LXD 5.0 has none, and those of Incus neither remove a
 /// key nor reach snapshots. Root disks are left to the header for the pool.
 ///
-/// @param detached the devices to turn off in the instance, but not in its snapshots
+/// @param overrides apply to the instance after `rewrite`, but not to its snapshots
 /// @param now expiry dates up to this time are cleared, or the server would delete those snapshots
 /// @param replacement supplies all keys and devices of the instance and its snapshots, which lose
 ///   their profiles
 record ArchiveRewrite(
-        ConfigRewrite rewrite, Set<String> detached, Instant now, Optional<Instance> replacement) {
-    ArchiveRewrite(ConfigRewrite rewrite, Set<String> detached, Instant now) {
-        this(rewrite, detached, now, Optional.empty());
+        ConfigRewrite rewrite,
+        InstanceOverrides overrides,
+        Instant now,
+        Optional<Instance> replacement) {
+    ArchiveRewrite(ConfigRewrite rewrite, InstanceOverrides overrides, Instant now) {
+        this(rewrite, overrides, now, Optional.empty());
     }
 
     /// Returns the writer of an archive, which sends the file's own bytes if nothing in it changes.
@@ -66,7 +67,7 @@ record ArchiveRewrite(
 
     /// Decides by the index, which is the first entry and repeats the configuration.
     private boolean changes(ArchiveSource file) {
-        var unchanged = new ArchiveRewrite(ConfigRewrite.NONE, Set.of(), now);
+        var unchanged = new ArchiveRewrite(ConfigRewrite.NONE, InstanceOverrides.NONE, now);
         var snapshots = ArchiveSnapshots.read(file, now);
         if (snapshots.isEmpty() && equals(unchanged)) {
             return false;
@@ -112,17 +113,21 @@ record ArchiveRewrite(
                                 switch (key) {
                                     case "config" -> value.isMap() ? document(value) : value;
                                     case "container", "instance" ->
-                                            instance(value, isMachine, detached);
+                                            instance(value, isMachine, overrides);
                                     case "snapshots" ->
                                             value.items().stream()
-                                                    .map(one -> instance(one, isMachine, Set.of()))
+                                                    .map(one ->
+                                                            instance(
+                                                                    one,
+                                                                    isMachine,
+                                                                    InstanceOverrides.NONE))
                                                     .toList();
                                     default -> value;
                                 }));
         return result;
     }
 
-    private Object instance(YamlNode described, boolean isMachine, Set<String> turnedOff) {
+    private Object instance(YamlNode described, boolean isMachine, InstanceOverrides own) {
         if (!described.isMap()) {
             return described;
         }
@@ -134,12 +139,12 @@ record ArchiveRewrite(
         devices.replaceAll(
                 (_, keys) -> new DeviceReferences(keys).isRoot() ? keys : rewrite.device(keys));
         rewrite.added().forEach(devices::putIfAbsent);
-        turnedOff.forEach(name -> devices.put(name, TwinDevices.TURNED_OFF));
         var result = new LinkedHashMap<String, Object>(described.entries());
         var config = texts(described.get("config"));
         var expanded = texts(described.get("expanded_config"));
-        result.put("config", rewrite.config(config, isMachine ? expanded : config));
-        result.put("devices", devices);
+        result.put(
+                "config", own.applyToConfig(rewrite.config(config, isMachine ? expanded : config)));
+        result.put("devices", own.applyToDevices(devices));
         replacement.ifPresent(other -> {
             result.putAll(Map.of("config", other.config(), "expanded_config", other.config()));
             result.putAll(Map.of("devices", other.devices(), "expanded_devices", other.devices()));

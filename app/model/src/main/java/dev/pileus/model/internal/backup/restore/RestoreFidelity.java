@@ -77,7 +77,10 @@ final class RestoreFidelity {
 
     ArchiveImport.Options options(ImportTarget target) {
         return new ArchiveImport.Options(
-                time, Optional.of(ways.computeIfAbsent(target.member(), probe)), false);
+                time,
+                Optional.of(ways.computeIfAbsent(target.member(), probe)),
+                false,
+                InstanceOverrides.NONE);
     }
 
     /// Records an archive that an earlier run has restored.

@@ -19,7 +19,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -108,7 +107,7 @@ class ArchiveRewriteTest {
 
         assertThat(ArchiveSnapshots.of(YamlReader.read(index), now))
                 .isEqualTo(new ArchiveSnapshots(0, List.of("old", "nested"), true, true));
-        assertThat(new ArchiveRewrite(ConfigRewrite.NONE, Set.of(), now).edit(index))
+        assertThat(new ArchiveRewrite(ConfigRewrite.NONE, InstanceOverrides.NONE, now).edit(index))
                 .contains("2026-01-03T00:00:00Z", "copy-of")
                 .doesNotContain("2026-01-01", "pause");
     }
@@ -117,7 +116,7 @@ class ArchiveRewriteTest {
         var upload = new ByteArrayOutputStream();
         new ArchiveRewrite(
                         ConfigRewrite.NONE.withNetworks(Map.of(network, "new")),
-                        Set.of(),
+                        InstanceOverrides.NONE,
                         Instant.EPOCH)
                 .writer(new ArchiveSource.Local(archive), _ -> {})
                 .writeTo(upload);

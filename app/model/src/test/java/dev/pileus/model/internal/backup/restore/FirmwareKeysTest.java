@@ -6,7 +6,6 @@ import dev.pileus.api.yaml.YamlReader;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,7 +65,7 @@ class FirmwareKeysTest {
 
     private static String edit(String archived) {
         var rewrite = ConfigRewrite.NONE.withKeys(keys(FirmwareKeys.BOOT_MODE));
-        return new ArchiveRewrite(rewrite, Set.of(), Instant.EPOCH).edit(archived);
+        return new ArchiveRewrite(rewrite, InstanceOverrides.NONE, Instant.EPOCH).edit(archived);
     }
 
     private static KeyTranslation keys(FirmwareKeys target) {

@@ -134,7 +134,7 @@ class NewerLxdArchiveTest {
                 new ProcessBuilder("tar", "-czf", "web.tar.gz", "backup/index.yaml", "backup/data");
         Subprocess.start(tar.directory(directory.toFile())).await();
         var upload = new ByteArrayOutputStream();
-        new ArchiveRewrite(ConfigRewrite.NONE.withKeys(keys), Set.of(), Instant.EPOCH)
+        new ArchiveRewrite(ConfigRewrite.NONE.withKeys(keys), InstanceOverrides.NONE, Instant.EPOCH)
                 .writer(new ArchiveSource.Local(directory.resolve("web.tar.gz")), _ -> {})
                 .writeTo(upload);
         return upload.toByteArray();
