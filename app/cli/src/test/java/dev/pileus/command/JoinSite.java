@@ -7,6 +7,7 @@ import dev.pileus.api.Json;
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealCluster;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -97,6 +98,30 @@ record JoinSite(RealCluster cluster, Path home) {
 
     String apply(int status) {
         return pileus(status, "apply --yes --acknowledge " + planFile());
+    }
+
+    /// Applies the plan in a process of its own, and kills that at a request.
+    ///
+    /// @param arrives whether the request still reaches its server
+    void killAt(GateProxy proxy, String request, boolean arrives) throws Exception {
+        var gate = proxy.hold(request);
+        var log = home.resolve("log");
+        var process =
+                SeparateCommand.start(
+                        home,
+                        log,
+                        List.of("apply", "--yes", "--acknowledge", planFile().toString()));
+        try {
+            await(request).atMost(PATIENCE).until(() -> gate.isReached() || !process.isAlive());
+        } finally {
+            process.destroyForcibly().waitFor();
+        }
+        assertThat(gate.isReached()).as("%s in %s", request, Files.readString(log)).isTrue();
+        if (arrives) {
+            gate.pass();
+        } else {
+            gate.drop();
+        }
     }
 
     /// Applies the plan in the background, and returns once it has reached a gate or has ended.

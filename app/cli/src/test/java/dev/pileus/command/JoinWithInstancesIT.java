@@ -65,7 +65,7 @@ class JoinWithInstancesIT {
     /// The stock client knows no claim, and joins while the clean-up is starting an instance.
     @Test
     @RealIncus
-    void aCleanupDeletesNothingThroughAServerThatHasJoinedMeanwhile() throws IOException {
+    void aCleanupDeletesNothingThroughAServerThatHasJoinedMeanwhile() throws Exception {
         try (var cluster = IncusCluster.start(OPTIONS)) {
             var site = new JoinSite(cluster, home);
             site.createNetwork("unused", "", "ipv4.address=10.79.0.1/24 ipv6.address=none");
@@ -86,14 +86,15 @@ class JoinWithInstancesIT {
                 site.plan(
                         0,
                         "join lone --address %s --server unix:%s/server".formatted(address, home));
-                var join = server.hold("^PUT /1.0/cluster ");
-                var applied = site.applyUntil(1, join);
-
+                site.killAt(server, "^PUT /1.0/cluster ", false);
                 var other = new JoinSite(cluster, Files.createDirectory(home.resolve("other")));
                 other.plan(0, "join lone --server " + site.socket("lone"));
                 assertThat(other.apply(1)).contains("Another console is joining the server");
                 assertThat(site.client("cluster list-tokens -f csv")).contains("lone");
 
+                // A new token voids that of the console, whose join therefore fails.
+                var join = server.hold("^PUT /1.0/cluster ");
+                var applied = site.applyUntil(1, join);
                 var token = cluster.joinToken("lone");
                 var start = server.hold("^GET /1.0/instances/web");
                 join.pass();

@@ -1,7 +1,6 @@
 package dev.pileus.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.IncusCluster;
@@ -12,9 +11,7 @@ import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealIncus;
 import dev.pileus.testkit.RealLxd;
 import dev.pileus.testkit.RealPileus;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -85,7 +82,7 @@ class ReplaceMemberIT {
         // The backup holds only an earlier instance of this name.
         site.client("delete scratch");
         cluster.launch("scratch", "m3");
-        cluster.launch("bereft", "m3", "-s", "files");
+        cluster.launch("bereft", "m3", "-s", "files", "-c", "boot.autostart=true");
         site.client("storage volume create default cache --target m3");
         site.client("storage volume attach default cache bereft cache /cache");
         cluster.launch("reader", "m3", "-s", "files");
@@ -115,9 +112,13 @@ class ReplaceMemberIT {
         assertThat(site.client("list -f csv -c n")).doesNotContain("scratch");
         assertThat(site.client("exec reader -- busybox cat /spool/letter")).isEqualTo("saved");
         assertThat(site.client("list bereft -f csv -c s")).isEqualTo("STOPPED");
+        boolean hasEmptyVolume =
+                site.client("storage volume list default -f csv")
+                        .contains("Empty: the original was lost");
+        assertThat(site.client("config get bereft boot.autostart"))
+                .isEqualTo(hasEmptyVolume ? "false" : "true");
         site.client("delete -f mail reader bereft");
-        if (site.client("storage volume list default -f csv")
-                .contains("Empty: the original was lost")) {
+        if (hasEmptyVolume) {
             site.client("storage volume delete default cache --target m3");
         }
         site.client("storage volume delete default spool --target m3");
@@ -146,46 +147,23 @@ class ReplaceMemberIT {
 
     /// Kills the console at the request of each step, which is lost or else still reaches its
     /// server.
-    private void withKills(JoinSite site, GateProxy cluster, GateProxy server) throws Exception {
-        killAt(site, server, "^POST /1.0/projects", false);
-        killAt(site, server, "^POST /internal/recover/import", false);
-        killAt(site, server, "^PUT \\S+/volumes/custom/|^GET /1.0/instances/idle", false);
-        killAt(site, cluster, "^DELETE /1.0/cluster/members/m3", false);
-        killAt(site, cluster, "^POST /1.0/cluster/members", false);
-        killAt(site, server, "^PUT /1.0/cluster ", false);
-        killAt(site, server, "^GET /1.0/operations/\\S+/wait", false);
-        killAt(site, cluster, "^PUT /1.0/cluster/members/m3", true);
-        killAt(site, server, "^POST /internal/recover/import", true);
-        killAt(site, cluster, "^GET \\S+/volumes/custom/ondir-data", false);
+    private static void withKills(JoinSite site, GateProxy cluster, GateProxy server)
+            throws Exception {
+        site.killAt(server, "^POST /1.0/projects", false);
+        site.killAt(server, "^POST /internal/recover/import", false);
+        site.killAt(server, "^GET /1.0/instances/idle", false);
+        site.killAt(cluster, "^DELETE /1.0/cluster/members/m3", false);
+        site.killAt(cluster, "^POST /1.0/cluster/members", false);
+        site.killAt(server, "^PUT /1.0/cluster ", false);
+        site.killAt(server, "^GET /1.0/operations/\\S+/wait", false);
+        site.killAt(cluster, "^PUT /1.0/cluster/members/m3", true);
+        site.killAt(server, "^POST /internal/recover/import", true);
+        site.killAt(cluster, "^GET \\S+/volumes/custom/ondir-data", false);
 
-        killAt(site, cluster, "^PUT /1.0/instances/ondir/state", false);
-        killAt(site, cluster, "^POST /1.0/networks/lan/forwards", true);
+        site.killAt(cluster, "^PUT /1.0/instances/ondir/state", false);
+        site.killAt(cluster, "^POST /1.0/networks/lan/forwards", true);
         assertThat(site.apply(0)).contains("continues a run");
         site.apply(3);
-    }
-
-    private void killAt(JoinSite site, GateProxy proxy, String request, boolean arrives)
-            throws Exception {
-        var gate = proxy.hold(request);
-        var log = home.resolve("log");
-        var process =
-                SeparateCommand.start(
-                        home,
-                        log,
-                        List.of("apply", "--yes", "--acknowledge", site.planFile().toString()));
-        try {
-            await(request)
-                    .atMost(JoinSite.PATIENCE)
-                    .until(() -> gate.isReached() || !process.isAlive());
-        } finally {
-            process.destroyForcibly().waitFor();
-        }
-        assertThat(gate.isReached()).as("%s in %s", request, Files.readString(log)).isTrue();
-        if (arrives) {
-            gate.pass();
-        } else {
-            gate.drop();
-        }
     }
 
     /// Lets the join fail after the token is spent and the pools are compared, which is when LXD
@@ -194,8 +172,9 @@ class ReplaceMemberIT {
         assertThat(site.applyWithLateFailure(server, "m3", "files"))
                 .contains("m3 did not join", "The token is revoked", "is not finished");
         assertThat(site.trust()).containsExactly("m1", "m2");
-        assertThat(site.clientAt("m3", "list -f csv -c ns").lines())
-                .containsExactly("idle,STOPPED", "onbtrfs,STOPPED", "ondir,STOPPED");
+        // No instance can start there, and a profile keeps each old pool from being deleted.
+        assertThat(site.clientAt("m3", "list --all-projects -f csv")).isEmpty();
+        assertThat(site.clientAt("m3", "storage show files")).contains("pileus-keeps-files");
         assertThat(site.plan(4, request.replace("replace", "join")))
                 .contains("A replacement of m3 is not finished");
 

@@ -319,7 +319,8 @@ public record MembershipPlan(
                                 "joining.result.losses",
                                 Phrase.firstOf(
                                         data().stream()
-                                                .filter(DataReturn::losesData)
+                                                .filter(data ->
+                                                        data.losesData() || data.mayBeEmpty())
                                                 .map(data -> data.item().title())
                                                 .toList(),
                                         8,

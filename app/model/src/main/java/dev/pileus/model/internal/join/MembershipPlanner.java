@@ -37,6 +37,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -173,7 +174,7 @@ final class MembershipPlanner {
                                 .orElse(own));
         var review = new ServerReview.Reader(request, sources, cluster, former).read(opened, image);
         checks.addAll(review.checks());
-        var data = origins(records, own, review);
+        var data = DataOrigins.doubting(origins(records, own, review), emptied());
         if (!replaces() && data.stream().anyMatch(DataReturn::losesData)) {
             checks.add(Topic.of("data").obstacle("otherJoin", name(), journal.file().toString()));
         }
@@ -277,6 +278,21 @@ final class MembershipPlanner {
         return data;
     }
 
+    /// Returns the IDs of the volumes that earlier attempts have created empty, which they do only
+    /// once their server has joined.
+    private Set<String> emptied() {
+        return earlier
+                .map(entry ->
+                        entry.intent()
+                                .emptyVolumes(
+                                        entry.hasReached(Stage.JOINING)
+                                                && cluster.member(name()).isPresent()))
+                .orElse(List.of())
+                .stream()
+                .map(DataItem::id)
+                .collect(Collectors.toSet());
+    }
+
     /// A server that takes a former member's data may hold only what an earlier attempt has
     /// imported.
     private void checkOwnData(
@@ -292,8 +308,13 @@ final class MembershipPlanner {
                                         .flatMap(intent -> intent.from(Origin.DISK).stream()))
                         .map(DataItem::id)
                         .collect(Collectors.toSet());
+        var imported =
+                ofSameServer().map(JoinIntent::onAdoptedPools).orElse(List.of()).stream()
+                        .map(DataItem::id)
+                        .collect(Collectors.toSet());
         own.items().stream()
-                .filter(item -> !known.contains(item.id()))
+                .filter(item -> !imported.contains(item.id()))
+                .filter(item -> !known.contains(item.id()) || former.get().hasNamesakeOf(item))
                 .findFirst()
                 .ifPresent(item -> checks.add(Topic.of("data").obstacle("notEmpty", item.title())));
     }

@@ -9,6 +9,7 @@ import dev.pileus.model.internal.join.data.DataItem;
 import dev.pileus.model.internal.join.data.DataReturn;
 import dev.pileus.model.internal.join.data.DataReturn.Origin;
 import dev.pileus.model.internal.join.run.ArchiveReturn;
+import dev.pileus.model.internal.join.run.DiskRecovery;
 import dev.pileus.model.internal.join.run.InstanceReturn;
 import dev.pileus.model.internal.join.run.JoinJournal;
 import dev.pileus.model.internal.join.run.JoinJournal.Stage;
@@ -130,7 +131,7 @@ record MembershipSteps(JoinRun run) {
         }
         steps.addAll(restores(intent::isNeededByDisks));
         if (reached != Stage.RECOVERED && !intent.from(Origin.DISK).isEmpty()) {
-            steps.add(step(name(), "recover", "", new MembershipTasks.Recover(run)));
+            steps.add(step(name(), "recover", "", new DiskRecovery(run)));
         }
 
         steps.addAll(

@@ -47,12 +47,6 @@ public record InternalCapabilities(Server server) {
         return server.product() != Product.PILEUS;
     }
 
-    /// Returns whether a recovered pool gets the source that its instances have recorded, instead
-    /// of the requested one.
-    public boolean recoversRecordedSource() {
-        return server.product() != Product.PILEUS;
-    }
-
     /// Returns whether its database has the tables of pools that Incus and LXD share.
     public boolean hasUpstreamPoolTables() {
         return server.product() == Product.INCUS || server.product() == Product.LXD;

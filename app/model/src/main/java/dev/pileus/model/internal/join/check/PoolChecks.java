@@ -5,7 +5,6 @@ import dev.pileus.api.StoragePool.NewStoragePool;
 import dev.pileus.client.ClientException;
 import dev.pileus.model.internal.join.check.JoinCheck.Topic;
 import dev.pileus.model.internal.join.check.PoolSetup.Way;
-import dev.pileus.model.internal.join.data.DataItem;
 import dev.pileus.model.internal.join.data.MemberRecords;
 import dev.pileus.model.internal.join.server.HostView.Content;
 import dev.pileus.model.internal.join.server.OwnKeys;
@@ -168,17 +167,6 @@ public record PoolChecks(
         }
         var source = PoolSetup.source(own);
         var recorded = PoolSetup.source(records.keys().of(Owner.POOL, pool.name()));
-        boolean hasInstances =
-                scan.volumes().stream()
-                        .map(DataItem::of)
-                        .anyMatch(item -> item.type() == DataItem.Type.INSTANCE);
-        if (hasInstances
-                && capabilities().recoversRecordedSource()
-                && recorded.startsWith("/")
-                && !source.isEmpty()
-                && !source.equals(recorded)) {
-            return refused(pool, "sourceMoved", recorded);
-        }
         var check =
                 scan.volumes().isEmpty()
                                 && !PoolSetup.source(own(pool)).isEmpty()

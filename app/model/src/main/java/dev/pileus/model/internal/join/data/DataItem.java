@@ -151,6 +151,11 @@ public record DataItem(
         return keys.getOrDefault("volatile.uuid", "");
     }
 
+    /// Returns this item with an instance's present record.
+    public DataItem with(Instance present) {
+        return new DataItem(type, project, pool, name, keys, power, snapshots, present, volume);
+    }
+
     DataItem with(Power other) {
         return new DataItem(type, project, pool, name, keys, other, snapshots, instance, volume);
     }

@@ -25,19 +25,35 @@ public record DataOrigins(
         onDisks.forEach(item -> items.put(item.id(), item));
         var found = Set.copyOf(items.keySet());
         recorded.forEach(item -> items.put(item.id(), item));
-        var placed = items.values().stream().map(item -> place(item, found)).toList();
+        return withStarts(items.values().stream().map(item -> place(item, found)).toList());
+    }
+
+    /// Marks the volumes on the disks that an earlier attempt has created empty, and starts none of
+    /// their users. A name does not tell such a volume from the original on another disk.
+    ///
+    /// @param emptied the IDs of those volumes
+    public static List<DataReturn> doubting(List<DataReturn> all, Set<String> emptied) {
+        return withStarts(
+                all.stream()
+                        .map(data ->
+                                data.origin() == Origin.DISK && emptied.contains(data.item().id())
+                                        ? new DataReturn(
+                                                data.item(), Origin.DISK, null, false, true)
+                                        : data)
+                        .toList());
+    }
+
+    private static List<DataReturn> withStarts(List<DataReturn> placed) {
         var lost =
-                placed.stream()
-                        .filter(data -> data.origin() == Origin.NOWHERE)
-                        .map(DataReturn::item)
-                        .toList();
+                placed.stream().filter(DataReturn::mayLackAllData).map(DataReturn::item).toList();
         return placed.stream()
                 .map(data ->
                         new DataReturn(
                                 data.item(),
                                 data.origin(),
                                 data.archive(),
-                                starts(data.item(), lost)))
+                                starts(data.item(), lost),
+                                data.mayBeEmpty()))
                 .sorted(Comparator.comparing(DataReturn::origin))
                 .toList();
     }
@@ -47,16 +63,17 @@ public record DataOrigins(
                 .pool(item.pool())
                 .filter(cluster.capabilities()::isShared)
                 .isPresent()) {
-            return new DataReturn(item, Origin.SHARED, null, false);
+            return new DataReturn(item, Origin.SHARED, null, false, false);
         }
         if (found.contains(item.id())) {
-            return new DataReturn(item, Origin.DISK, null, false);
+            return new DataReturn(item, Origin.DISK, null, false, false);
         }
         var archive = archives.apply(item);
         return new DataReturn(
                 item,
                 archive.isPresent() ? Origin.BACKUP : Origin.NOWHERE,
                 archive.orElse(null),
+                false,
                 false);
     }
 

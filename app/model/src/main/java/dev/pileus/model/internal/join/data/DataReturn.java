@@ -15,7 +15,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param archive null unless it comes from a backup
 /// @param starts whether it is an instance that ran, and has all of its volumes again
-public record DataReturn(DataItem item, Origin origin, @Nullable Archive archive, boolean starts) {
+/// @param mayBeEmpty whether it is a volume on a disk that an earlier attempt has created empty
+public record DataReturn(
+        DataItem item,
+        Origin origin,
+        @Nullable Archive archive,
+        boolean starts,
+        boolean mayBeEmpty) {
 
     /// The places, the worst first.
     public enum Origin {
@@ -40,7 +46,8 @@ public record DataReturn(DataItem item, Origin origin, @Nullable Archive archive
         return switch (origin) {
             case NOWHERE -> Tone.DANGER;
             case BACKUP -> Tone.CAUTION;
-            case DISK, SHARED -> item.type() == DataItem.Type.BUCKET ? Tone.CAUTION : Tone.OK;
+            case DISK, SHARED ->
+                    mayBeEmpty || item.type() == DataItem.Type.BUCKET ? Tone.CAUTION : Tone.OK;
         };
     }
 
@@ -57,11 +64,19 @@ public record DataReturn(DataItem item, Origin origin, @Nullable Archive archive
                 switch (origin) {
                     case NOWHERE -> "joining.loss.all";
                     case BACKUP -> "joining.loss.changes";
-                    case DISK, SHARED ->
-                            item.type() == DataItem.Type.BUCKET
-                                    ? "joining.loss.bucketKeys"
-                                    : "joining.loss.none";
+                    case DISK, SHARED -> mayBeEmpty ? "joining.loss.ifEmpty" : lossOfRecord();
                 });
+    }
+
+    private String lossOfRecord() {
+        return item.type() == DataItem.Type.BUCKET
+                ? "joining.loss.bucketKeys"
+                : "joining.loss.none";
+    }
+
+    /// Returns whether it must not be used, since none of its files may be left.
+    public boolean mayLackAllData() {
+        return origin == Origin.NOWHERE || mayBeEmpty;
     }
 
     /// Returns whether any of its files are lost.
@@ -71,7 +86,7 @@ public record DataReturn(DataItem item, Origin origin, @Nullable Archive archive
 
     /// Sums up what comes back, in the colour of the worst loss.
     public static Remark summary(List<DataReturn> all) {
-        long lost = all.stream().filter(data -> data.origin == Origin.NOWHERE).count();
+        long lost = all.stream().filter(DataReturn::mayLackAllData).count();
         long restored = all.stream().filter(data -> data.origin == Origin.BACKUP).count();
         var sentences = new ArrayList<Phrase>();
         sentences.add(

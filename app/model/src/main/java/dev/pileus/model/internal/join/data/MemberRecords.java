@@ -45,6 +45,14 @@ public record MemberRecords(
         return items.stream().anyMatch(item -> item.pool().equals(pool));
     }
 
+    /// Returns whether an item is an instance with the name, but not the UUID, of a recorded one.
+    public boolean hasNamesakeOf(DataItem other) {
+        var found = other.instance();
+        return found != null
+                && items.stream()
+                        .anyMatch(item -> item.id().equals(other.id()) && item.isOtherThan(found));
+    }
+
     /// Adds what an interrupted run has saved and the database no longer tells.
     ///
     /// @param dropped whether that run may have dropped the record of a saved item

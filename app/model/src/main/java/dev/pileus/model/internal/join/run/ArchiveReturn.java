@@ -61,6 +61,7 @@ public record ArchiveReturn(JoinRun run, DataItem item, DataReturn.Archive archi
             PlanRunner.of(sources.connection()).runOrThrow(plan, Consent.to(plan).onProduction());
             plan.differences().forEach(remark -> context.readBack().note(remark.sentences()));
         }
+        new EmptyVolumes(run.intent().emptyVolumes(true)).holdAutostart(context, item);
         var stored =
                 item.type() == DataItem.Type.INSTANCE
                         ? StoredObjects.instance(item.key())

@@ -30,8 +30,6 @@ import tools.jackson.databind.JsonNode;
 
 /// Writes an item's saved record over the one that a recovery has made. A recovered volume has only
 /// default keys, and recovered snapshots never expire.
-///
-/// @param member empty on a standalone server
 record ItemSettings(DataItem item, String member) {
 
     void restore(StepContext context) {
@@ -85,14 +83,6 @@ record ItemSettings(DataItem item, String member) {
         }
         var calls = context.server().instances();
         var recovered = calls.get(item.project(), item.name()).value();
-        if (item.isOtherThan(recovered)) {
-            context.readBack()
-                    .found(
-                            ResultFinding.differs(
-                                    Phrase.of("joining.run.otherInstance", item.title()),
-                                    Phrase.verbatim("")));
-            return;
-        }
         var update = updateOf(recovered);
         if (update.equals(recovered.writable())) {
             return;
@@ -134,7 +124,7 @@ record ItemSettings(DataItem item, String member) {
 
     /// Includes `volatile.idmap.last`, without which a server would shift the files' owners twice.
     /// LXD lets no volume change its UUID.
-    void restoreVolume(ServerApi server) {
+    private void restoreVolume(ServerApi server) {
         var saved = item.volume();
         if (saved == null || !isEditable()) {
             return;

@@ -1,6 +1,8 @@
 package dev.pileus.model.internal.join.run;
 
 import dev.pileus.api.StoragePool.NewStoragePool;
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.internal.DataIdentity;
 import dev.pileus.model.internal.backup.restore.BackupLocation;
 import dev.pileus.model.internal.backup.restore.DeviceReferences;
@@ -10,6 +12,7 @@ import dev.pileus.model.internal.join.data.DataReturn.Origin;
 import dev.pileus.model.internal.join.data.MemberRecords;
 import dev.pileus.model.internal.join.server.JoinTarget;
 import dev.pileus.model.internal.join.server.OwnKeys;
+import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -49,9 +52,34 @@ public record JoinIntent(
                 .toList();
     }
 
+    /// Returns the items in the pools that the server lacked before this run.
+    public List<DataItem> onAdoptedPools() {
+        var pools = adopted.stream().map(NewStoragePool::name).toList();
+        return from(Origin.DISK).stream().filter(item -> pools.contains(item.pool())).toList();
+    }
+
     /// Returns whether an item is a volume that an instance on the disks may attach.
     public boolean isNeededByDisks(DataItem item) {
         return from(Origin.DISK).stream().anyMatch(user -> user.mayAttach(item));
+    }
+
+    /// Returns the lost volumes that must exist for the import by Incus or LXD. Some versions fail
+    /// at a missing one, and LXD 5.0 then cannot repeat the import.
+    List<DataItem> standIns() {
+        var undescribed =
+                from(Origin.DISK).stream().filter(item -> item.instance() == null).toList();
+        return from(Origin.NOWHERE).stream()
+                .filter(volume -> undescribed.stream().anyMatch(user -> user.mayAttach(volume)))
+                .toList();
+    }
+
+    /// Returns the volumes that earlier attempts have created empty, and after the join also those
+    /// of this one.
+    public List<DataItem> emptyVolumes(boolean joined) {
+        return Stream.concat(
+                        data.stream().filter(DataReturn::mayBeEmpty).map(DataReturn::item),
+                        joined ? standIns().stream() : Stream.empty())
+                .toList();
     }
 
     /// Returns whether an instance on the disks has such a disk device, or devices that are
@@ -60,6 +88,27 @@ public record JoinIntent(
         return from(Origin.DISK).stream()
                 .filter(item -> item.type() == DataItem.Type.INSTANCE)
                 .anyMatch(item -> item.instance() == null || item.devices().anyMatch(disk));
+    }
+
+    /// Compares the UUIDs of the instances that a server has imported with the saved ones; blocks.
+    ///
+    /// @throws FailedException with the advice, if a disk holds a namesake
+    void requireSameInstances(ServerApi server, Phrase advice) {
+        var calls = server.instances();
+        var namesakes =
+                from(Origin.DISK).stream()
+                        .filter(item -> item.type() == DataItem.Type.INSTANCE)
+                        .filter(item ->
+                                item.isOtherThan(calls.get(item.project(), item.name()).value()))
+                        .map(DataItem::title)
+                        .toList();
+        if (!namesakes.isEmpty()) {
+            throw new FailedException(
+                    Phrase.of(
+                            "joining.run.otherInstance",
+                            Phrase.firstOf(namesakes, 5, ", "),
+                            advice));
+        }
     }
 
     /// Returns whether the server's database is its own, and not one that the console has filled

@@ -17,7 +17,6 @@ import dev.pileus.model.internal.join.data.DataReturn.Origin;
 import dev.pileus.model.internal.join.data.MemberRecords;
 import dev.pileus.model.internal.join.data.RecordReader;
 import dev.pileus.model.internal.join.run.JoinJournal.Stage;
-import dev.pileus.model.internal.join.server.RecoveryScan;
 import dev.pileus.model.internal.readback.Expecting;
 import dev.pileus.model.internal.readback.Postcondition;
 import dev.pileus.model.internal.readback.ResultFinding;
@@ -36,8 +35,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/// The steps that take the old member out of the cluster, and give its place and its records to the
-/// new one.
+/// The steps that take the old member out of the cluster, and give its place to the new one.
 public final class MembershipTasks {
     private MembershipTasks() {}
 
@@ -130,45 +128,6 @@ public final class MembershipTasks {
             return List.of(
                     StoredObjects.member(run.name())
                             .has(StoredValues.of(run.intent().records().placement())));
-        }
-    }
-
-    /// Registers in the cluster what the new member's disks hold, and restores the saved settings.
-    public record Recover(JoinRun run) implements ContextTask, Expecting {
-        @Override
-        public void run(StepContext context) {
-            var pools =
-                    run.intent().from(Origin.DISK).stream()
-                            .map(DataItem::pool)
-                            .distinct()
-                            .map(RecoveryScan::known)
-                            .toList();
-            standIns().forEach(volume -> new ItemSettings(volume, run.name()).createEmpty(context));
-            run.onMember(member -> RecoveryScan.importAll(member, pools));
-            settings().forEach(item -> item.restore(context));
-            run.reach(Stage.RECOVERED);
-        }
-
-        @Override
-        public List<Postcondition> postconditions() {
-            return settings().map(ItemSettings::expected).toList();
-        }
-
-        /// Returns the lost volumes that must exist for the import by Incus or LXD. Some versions
-        /// fail at a missing one, and LXD 5.0 then cannot repeat the import.
-        private Stream<DataItem> standIns() {
-            var undescribed =
-                    run.intent().from(Origin.DISK).stream()
-                            .filter(item -> item.instance() == null)
-                            .toList();
-            return run.intent().from(Origin.NOWHERE).stream()
-                    .filter(volume ->
-                            undescribed.stream().anyMatch(user -> user.mayAttach(volume)));
-        }
-
-        private Stream<ItemSettings> settings() {
-            return run.intent().from(Origin.DISK).stream()
-                    .map(item -> new ItemSettings(item, run.name()));
         }
     }
 

@@ -15,7 +15,6 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.calls.Reads;
 import dev.pileus.model.internal.join.data.DataItem;
 import dev.pileus.model.internal.join.data.DataReturn.Origin;
-import dev.pileus.model.internal.join.server.OwnKeys;
 import dev.pileus.model.internal.join.server.OwnKeys.Owner;
 import dev.pileus.model.internal.join.server.RecoveryScan;
 import dev.pileus.model.internal.readback.ResultFinding;
@@ -28,12 +27,14 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Gives a standalone server the old member's local pools. A join keeps a pool that the server has,
-/// also if it fails. The import of their volumes shows that they can be recovered while the old
-/// member's records still exist, and keeps the pools from being deleted as unused.
+/// also if it fails. A [TrialImport] checks their volumes while the old member's records still
+/// exist, unless it needs what only the cluster has.
 ///
 /// @param created the local pools that hold nothing to adopt
 public record PoolAdoption(JoinRun run, List<NewStoragePool> created) implements ContextTask {
@@ -48,57 +49,69 @@ public record PoolAdoption(JoinRun run, List<NewStoragePool> created) implements
                     .forEach(item -> pools.put(item.pool(), RecoveryScan.known(item.pool())));
             run.intent().adopted().forEach(pool -> pools.put(pool.name(), pool));
             var present = server.storagePools().list().stream().map(StoragePool::name).toList();
+            present.stream()
+                    .filter(pools::containsKey)
+                    .forEach(new PoolRegistration(server)::guard);
+            var trial = new TrialImport(run.intent(), context.withServer(server));
+            trial.forgetEarlier();
             created.stream()
                     .filter(pool -> !present.contains(pool.name()))
                     .forEach(server.storagePools()::create);
-            if (!pools.isEmpty()) {
-                adopt(server, List.copyOf(pools.values()));
+            // The trial came before the removal, and LXD 5.0 imports nothing after a failed join.
+            boolean wasTried =
+                    run.cluster().member(run.name()).isEmpty()
+                            && present.containsAll(pools.keySet());
+            var sources = List.copyOf(pools.values());
+            boolean canImport = !sources.isEmpty() && prepare(server, sources);
+            if (canImport && !wasTried) {
+                trial.run(sources);
             }
             server.storagePools().list().forEach(pool -> align(server, pool));
         }
         context.readBack().found(ResultFinding.holds(Phrase.of("joining.result.prepared")));
     }
 
-    private void adopt(ServerApi server, List<NewStoragePool> pools) {
+    /// Gives the server the pools and the definitions that their volumes need.
+    ///
+    /// @return whether it can import the volumes without the cluster
+    private boolean prepare(ServerApi server, List<NewStoragePool> pools) {
+        boolean isUpstream =
+                new InternalCapabilities(run.cluster().server()).hasUpstreamPoolTables();
+        if (isUpstream) {
+            run.intent().adopted().forEach(new PoolRegistration(server)::register);
+        }
         // A scan names the profiles and networks of a project only once that exists.
         boolean needsCluster = attachesOtherVolumes();
-        for (int scan = 0; scan < 2; scan++) {
-            for (var missing : RecoveryScan.of(server, pools).missing()) {
+        for (int round = 0; round < 2; round++) {
+            var scan = RecoveryScan.of(server, pools);
+            requirePlanned(scan);
+            for (var missing : scan.missing()) {
                 needsCluster |= !provide(server, missing);
             }
         }
-        if (needsCluster
-                && new InternalCapabilities(run.cluster().server()).hasUpstreamPoolTables()) {
-            run.intent().adopted().forEach(new PoolRegistration(server)::register);
-        } else {
-            importVolumes(server, pools);
-            run.intent().from(Origin.DISK).forEach(item -> verify(server, item));
+        if (needsCluster && isUpstream) {
+            return false;
         }
-    }
-
-    private void importVolumes(ServerApi server, List<NewStoragePool> pools) {
         for (var project : server.projects().list()) {
             definitions()
                     .profile(project.name(), "default")
                     .ifPresent(profile -> copy(server, profile));
         }
-        RecoveryScan.importAll(server, pools);
-        for (var pool : run.intent().adopted()) {
-            var wanted = pool.config().getOrDefault(OwnKeys.SOURCE, "");
-            var stored =
-                    server.storagePools()
-                            .get(pool.name())
-                            .value()
-                            .config()
-                            .getOrDefault(OwnKeys.SOURCE, "");
-            if (new InternalCapabilities(run.cluster().server()).recoversRecordedSource()
-                    && stored.startsWith("/")
-                    && !wanted.isEmpty()
-                    && !stored.equals(wanted)) {
-                throw new FailedException(
-                        Phrase.of("joining.run.otherSource", pool.name(), stored, wanted));
-            }
+        return true;
+    }
+
+    /// Fails if the disks hold other names than planned. The plan has taken those of an earlier
+    /// attempt from the server's database, and the disks may have been changed since.
+    private void requirePlanned(RecoveryScan scan) {
+        var found = ids(scan.volumes().stream().map(DataItem::of).toList());
+        if (!ids(run.intent().from(Origin.DISK)).containsAll(found)
+                || !found.containsAll(ids(run.intent().onAdoptedPools()))) {
+            throw new FailedException(Phrase.of("joining.run.changed"));
         }
+    }
+
+    private static Set<String> ids(List<DataItem> items) {
+        return items.stream().map(DataItem::id).collect(Collectors.toSet());
     }
 
     /// Creates a definition that the volumes need. The join replaces it by the cluster's.
@@ -180,7 +193,7 @@ public record PoolAdoption(JoinRun run, List<NewStoragePool> created) implements
         }
     }
 
-    /// Drops the keys that the cluster's pool no longer has. An import takes them from an
+    /// Drops the keys that the cluster's pool no longer has. An import by hand takes them from an
     /// instance's record, and the join would fail at them.
     private void align(ServerApi server, StoragePool pool) {
         var config = new HashMap<>(pool.config());
@@ -189,18 +202,6 @@ public record PoolAdoption(JoinRun run, List<NewStoragePool> created) implements
         if (config.keySet().removeAll(outdated)) {
             server.storagePools()
                     .update(pool.name(), new ConfigUpdate(pool.description(), config), "");
-        }
-    }
-
-    /// Fails unless the disk holds this very instance. Gives a volume its ID map, in case the host
-    /// boots and starts its user.
-    private static void verify(ServerApi server, DataItem item) {
-        if (item.type() == DataItem.Type.VOLUME) {
-            new ItemSettings(item, "").restoreVolume(server);
-        }
-        if (item.type() == DataItem.Type.INSTANCE
-                && item.isOtherThan(server.instances().get(item.project(), item.name()).value())) {
-            throw new FailedException(Phrase.of("joining.run.otherInstance", item.title()));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.join.run;
 
+import dev.pileus.api.Instance;
 import dev.pileus.api.MemberConfigKey;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ClientException;
@@ -76,12 +77,7 @@ public record ServerJoin(JoinRun run) implements ContextTask, Expecting {
             if (!planned.contains(InstanceKey.of(instance))) {
                 throw new FailedException(Phrase.of("joining.run.changed"));
             }
-            if (instance.isUp() && instance.ephemeral()) {
-                throw new FailedException(Phrase.of("joining.check.ephemeral", instance.name()));
-            }
-            if (instance.isUp()) {
-                InstanceStop.shutDown(there, ShutdownLimit.forDiskWork(instance));
-            }
+            stop(there, instance);
             if (run.intent().hasOwnDatabase()) {
                 var stopped = calls.get(instance.project(), instance.name());
                 there.finish(
@@ -92,6 +88,18 @@ public record ServerJoin(JoinRun run) implements ContextTask, Expecting {
                                 stopped.etag()),
                         JoinRun.OPERATION_TIMEOUT);
             }
+        }
+    }
+
+    /// Stops an instance of the server if it runs; blocks.
+    ///
+    /// @throws FailedException if the stop would delete it
+    static void stop(StepContext there, Instance instance) {
+        if (instance.isUp() && instance.ephemeral()) {
+            throw new FailedException(Phrase.of("joining.check.ephemeral", instance.name()));
+        }
+        if (instance.isUp()) {
+            InstanceStop.shutDown(there, ShutdownLimit.forDiskWork(instance));
         }
     }
 

@@ -256,16 +256,15 @@ class PoolChecksTest {
     }
 
     @Test
-    void refusesASourceThatTheServerWouldNotKeep() {
-        assertThat(
-                        JoinScene.text(
-                                check(
-                                                "dir",
-                                                former("/srv/data"),
-                                                Map.of("pool:data:source", "/mnt/data"),
-                                                "path POOL - /mnt/data")
-                                        .check()))
-                .contains("OBSTACLE", "available at /srv/data again");
+    void adoptsTheOldPoolAtAnotherPath() {
+        var setup =
+                check(
+                        "dir",
+                        former("/srv/data"),
+                        Map.of("pool:data:source", "/mnt/data"),
+                        "path POOL - /mnt/data");
+        assertThat(setup.way()).isEqualTo(PoolSetup.Way.ADOPTED);
+        assertThat(setup.definition().config()).containsEntry("source", "/mnt/data");
     }
 
     @Test

@@ -11,6 +11,7 @@ import dev.pileus.model.text.Tone;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class DataOriginsTest {
@@ -71,6 +72,17 @@ class DataOriginsTest {
                                 _ -> Optional.empty())
                         .of(List.of(user, spool));
         assertThat(data).hasSize(3).noneMatch(DataReturn::starts);
+
+        var whole =
+                new DataOrigins(
+                                JoinScene.cluster("dir"),
+                                List.of(user, spool),
+                                _ -> Optional.empty())
+                        .of(List.of(user, spool));
+        assertThat(whole).anyMatch(DataReturn::starts);
+        var doubted = DataOrigins.doubting(whole, Set.of(spool.id()));
+        assertThat(doubted).noneMatch(DataReturn::starts);
+        assertThat(DataReturn.summary(doubted).tone()).isEqualTo(Tone.DANGER);
     }
 
     @Test

@@ -46,7 +46,7 @@ class JoinRunTest {
                         OwnKeys.NONE,
                         JoinScene.records("/srv/data", item),
                         List.of(),
-                        List.of(new DataReturn(item, DataReturn.Origin.DISK, null, true)));
+                        List.of(new DataReturn(item, DataReturn.Origin.DISK, null, true, false)));
         journal().write(JoinJournal.Stage.REMOVED, intent);
         assertThat(JoinJournal.unfinished(home, CLUSTER))
                 .containsExactly(

@@ -40,8 +40,8 @@ class ReleasedJoinsTest {
                         JoinScene.records("/srv/data", web, db),
                         List.of(Json.mapper().convertValue(pool, NewStoragePool.class)),
                         List.of(
-                                new DataReturn(web, Origin.DISK, null, true),
-                                new DataReturn(db, Origin.BACKUP, archive, true)));
+                                new DataReturn(web, Origin.DISK, null, true, false),
+                                new DataReturn(db, Origin.BACKUP, archive, true, false)));
         var journal = JoinJournal.of(Path.of(arguments[0]), CLUSTER, "m3");
         journal.write(JoinJournal.Stage.RECOVERED, intent);
         journal.finish(List.of(web.id()));
