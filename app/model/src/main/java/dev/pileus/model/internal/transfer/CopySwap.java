@@ -52,6 +52,8 @@ final class CopySwap {
     /// What takes back each completed change, the last one first.
     private final Deque<Runnable> undo = new ArrayDeque<>();
 
+    private boolean settingAside;
+
     /// Prepares the swap.
     ///
     /// @param target must not be cancellable
@@ -105,6 +107,7 @@ final class CopySwap {
 
     private void setAside(FormerCopy former) {
         former.requireAsPlanned(target.server(), survey.copyTitle());
+        settingAside = true;
         rename(home, aside());
         var planned = former.instance();
         // Runs last in an undo, when the instance has its name again.
@@ -162,7 +165,8 @@ final class CopySwap {
             while (!undo.isEmpty()) {
                 undo.pop().run();
             }
-            return true;
+            // A rename whose answer was lost may have taken effect without an entry.
+            return !settingAside || InstanceReading.find(target.server(), aside()).isEmpty();
         } catch (ClientException | FailedException failure) {
             LOG.warn("Cannot take back the replacement of {}", survey.copyTitle(), failure);
             return false;
@@ -182,22 +186,9 @@ final class CopySwap {
 
     /// Gives the former instance its volumes back, under their new names, and a UUID of its own.
     void keepFormer(FormerCopy former) {
-        var attached = new TreeMap<String, Map<String, String>>();
-        former.instance()
-                .expandedDevices()
-                .forEach((name, disk) -> {
-                    var volume = VolumeReading.name(disk);
-                    var title = disk.get("pool") + "/" + volume;
-                    if (former.volumes().stream()
-                            .map(VolumeReading::title)
-                            .anyMatch(title::equals)) {
-                        var keys = new TreeMap<>(disk);
-                        keys.computeIfPresent(
-                                "source",
-                                (_, path) -> asideName(volume) + path.substring(volume.length()));
-                        attached.put(name, keys);
-                    }
-                });
+        var attached = new TreeMap<>(former.instance().expandedDevices());
+        attached.values().removeIf(device -> !DeviceFilters.isVolume(device));
+        attached.replaceAll((_, disk) -> followingRename(disk, former));
         var overrides = new InstanceOverrides(Map.of(Twins.UUID_KEY, ""), attached);
         update(
                 aside(),
@@ -205,6 +196,17 @@ final class CopySwap {
                         now.writable()
                                 .withConfig(overrides.applyToConfig(now.config()))
                                 .withDevices(overrides.applyToDevices(now.devices())));
+    }
+
+    private Map<String, String> followingRename(Map<String, String> disk, FormerCopy former) {
+        var volume = VolumeReading.name(disk);
+        var title = disk.get("pool") + "/" + volume;
+        var keys = new TreeMap<>(disk);
+        if (former.volumes().stream().map(VolumeReading::title).anyMatch(title::equals)) {
+            keys.computeIfPresent(
+                    "source", (_, path) -> asideName(volume) + path.substring(volume.length()));
+        }
+        return keys;
     }
 
     static void delete(StepContext context, InstanceKey key) {

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +39,8 @@ final class ExportTree {
     /// A virtual disk, which a pool may round up to its unit of allocation.
     private static final Pattern DISK = Pattern.compile("backup/([a-z-]*snapshots/)?[^/]+\\.img");
 
-    private static final Pattern IN_SNAPSHOT = Pattern.compile("backup/[a-z-]*snapshots/");
+    private static final Pattern IN_SNAPSHOT =
+            Pattern.compile("backup/[a-z-]*snapshots/([^/]+?)(\\.img)?(/|$)");
 
     private static final int BUFFER = 1 << 16;
     private static final int NAMED = 5;
@@ -157,12 +159,30 @@ final class ExportTree {
         return ByteBuffer.wrap(digest.digest());
     }
 
+    /// Returns this tree without the snapshots that another one lacks.
+    ExportTree withSnapshotsOf(ExportTree other) {
+        var kept =
+                other.files.keySet().stream().map(ExportTree::snapshot).collect(Collectors.toSet());
+        var tree = new ExportTree();
+        tree.files.putAll(files);
+        tree.files
+                .keySet()
+                .removeIf(name -> !snapshot(name).isEmpty() && !kept.contains(snapshot(name)));
+        return tree;
+    }
+
+    /// Returns the name of the snapshot that holds a file; empty for a present file.
+    private static String snapshot(String file) {
+        var path = IN_SNAPSHOT.matcher(file);
+        return path.lookingAt() ? path.group(1) : "";
+    }
+
     /// Returns a hash of the files outside the snapshots.
     String digest() {
         var digest = Sha256.newDigest();
         new TreeMap<>(files)
                 .forEach((name, file) -> {
-                    if (!IN_SNAPSHOT.matcher(name).lookingAt()) {
+                    if (snapshot(name).isEmpty()) {
                         digest.update(
                                 hash(
                                         name,

@@ -130,7 +130,12 @@ final class IncomingCopy {
         var there = source.withServer(target);
         var root = Exportable.of(arrived);
         if (sent.containsKey(CopyRecord.ROOT)) {
-            var files = compare(CopyRecord.ROOT, survey.originalTitle(), root, there);
+            var files = root.export(there);
+            compare(
+                    CopyRecord.ROOT,
+                    survey.originalTitle(),
+                    files,
+                    arrived.instance().expandedConfig());
             digests.put(CopyRecord.ROOT, FormerCopy.rootDigest(arrived.instance(), () -> files));
         } else {
             digests.put(
@@ -139,24 +144,27 @@ final class IncomingCopy {
         }
         for (var volume : survey.volumes()) {
             var copy = VolumeReading.read(target, place(volume).volume());
-            // The comparison covers the snapshots, which a schedule may have changed since the
-            // plan.
+            // Leaves the snapshots to the comparison, since the plan's list may be out of date.
             volume.requireWhole(copy, copy.snapshots());
             var disk = volume.copyTitle();
-            var files = compare(disk, volume.original().title(), Exportable.of(copy), there);
+            var files = Exportable.of(copy).export(there);
+            compare(disk, volume.original().title(), files, copy.volume().config());
             digests.put(disk, files.digest());
             snapshots.put(disk, copy.snapshots());
         }
     }
 
-    private ExportTree compare(String disk, String title, Exportable copy, StepContext there) {
-        var files = copy.export(there);
-        var differences = Objects.requireNonNull(sent.get(disk)).differences(files);
+    /// Skips the snapshots that the target may have taken or expired by itself since the import.
+    private void compare(String disk, String title, ExportTree files, Map<String, String> config) {
+        var archive = Objects.requireNonNull(sent.get(disk));
+        var differences =
+                config.keySet().stream().anyMatch(name -> name.startsWith("snapshots."))
+                        ? archive.withSnapshotsOf(files).differences(files.withSnapshotsOf(archive))
+                        : archive.differences(files);
         if (differences.isPresent()) {
             throw new FailedException(
                     Phrase.of("transfer.content.differs", title, differences.get()));
         }
-        return files;
     }
 
     /// Removes the marks of the volumes. That of the instance goes with its temporary

@@ -74,6 +74,28 @@ class ExportTreeTest {
     }
 
     @Test
+    void digestsThePresentFilesOnly() throws IOException {
+        var digest = tree("", "").digest();
+        assertThat(tree(snapshot("s1", "one"), "").digest()).isEqualTo(digest);
+        for (var change : List.of("echo two > c", "chmod u+s c", "rm c", "mkdir d")) {
+            assertThat(tree(change, "").digest()).as(change).isNotEqualTo(digest);
+        }
+    }
+
+    @Test
+    void comparesTheSnapshotsThatBothHave() throws IOException {
+        var sent = tree(snapshot("expired", "one") + snapshot("s1", "one"), "");
+        var arrived = tree(snapshot("s1", "two") + snapshot("scheduled", "one"), "");
+        assertThat(differences(sent.withSnapshotsOf(arrived), arrived.withSnapshotsOf(sent)))
+                .isEqualTo("snapshots/s1/rootfs/a (content)");
+    }
+
+    private static String snapshot(String name, String content) {
+        return "mkdir -p %1$s; echo %2$s > %1$s/a;"
+                .formatted("../../snapshots/" + name + "/rootfs", content);
+    }
+
+    @Test
     void refusesATruncatedOrEmptyExport() throws IOException {
         var whole = SampleArchive.of(scratch, FILES, "");
         var empty = SampleArchive.of(scratch, "", "--exclude=rootfs");
