@@ -121,6 +121,11 @@ public record ExportPlan(
     }
 
     @Override
+    public boolean isNoticed() {
+        return live.filter(export -> !export.interruptions().isEmpty()).isPresent();
+    }
+
+    @Override
     public boolean isDestructive() {
         return replaces;
     }

@@ -167,7 +167,9 @@ class BusyDataIT {
         assertThat(PlanEffects.of(plan, facts.image()))
                 .map(Effect::kind)
                 .containsExactly(Effect.Kind.RESTARTS);
-        PlanRunner.of(sources.connection()).runOrThrow(plan, Consent.to(plan));
+        var runner = PlanRunner.of(sources.connection());
+        assertThat(runner.refusals(plan, Consent.NONE)).isNotEmpty();
+        runner.runOrThrow(plan, Consent.to(plan));
     }
 
     private static void assertOneMoment(DataWorkload db) {
