@@ -60,16 +60,6 @@ public record ExportPlan(
     /// begins.
     private static final double PACKED = 0.5;
 
-    /// Creates the plan of the server's own export.
-    public ExportPlan(
-            Entity subject,
-            Path file,
-            boolean withSnapshots,
-            boolean replaces,
-            StockCommands commands) {
-        this(subject, file, withSnapshots, replaces, commands, Optional.empty());
-    }
-
     /// Returns why an export cannot be written to a path; empty if it can. Reads the file system.
     public static Optional<Phrase> fault(Path file) {
         var folder = file.toAbsolutePath().getParent();

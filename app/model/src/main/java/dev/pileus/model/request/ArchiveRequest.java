@@ -7,6 +7,7 @@ import dev.pileus.model.exports.ImportPlan;
 import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.store.Entity;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /// An export to a file on this computer, or an import of such a file.
 public sealed interface ArchiveRequest extends ChangeRequest {
@@ -20,7 +21,12 @@ public sealed interface ArchiveRequest extends ChangeRequest {
         public PlannedChange draft(ClusterImage image, PlanningContext context) {
             return subject instanceof Entity.Instance || subject instanceof Entity.Volume
                     ? new ExportPlan(
-                            subject, file, withSnapshots, replaces, context.commands(image))
+                            subject,
+                            file,
+                            withSnapshots,
+                            replaces,
+                            context.commands(image),
+                            Optional.empty())
                     : new MissingSubject(subject.name());
         }
     }

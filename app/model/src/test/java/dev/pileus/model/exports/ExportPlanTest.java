@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -84,7 +85,8 @@ class ExportPlanTest {
                         file,
                         true,
                         replaces,
-                        new StockCommands(Product.INCUS, ""));
+                        new StockCommands(Product.INCUS, ""),
+                        Optional.empty());
         try (var client = server.client()) {
             plan.steps().getFirst().task().run(client, _ -> meanwhile.run());
         }

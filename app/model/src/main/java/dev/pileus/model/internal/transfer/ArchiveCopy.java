@@ -12,6 +12,7 @@ import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -45,7 +46,8 @@ record ArchiveCopy(ServerApi target, Path folder) {
                             file,
                             true,
                             false,
-                            new StockCommands(source.server().server().get().product(), ""));
+                            new StockCommands(source.server().server().get().product(), ""),
+                            Optional.empty());
             source.part(0, EXPORTED).run(export.steps().getFirst().task());
             return send(original, importer.apply(file), source.part(EXPORTED, 1), target);
         } finally {
