@@ -65,7 +65,7 @@ public final class MomentReader {
 
     private void copyIfRoom(PoolVolume files, PoolVolume copy, Freezer freezer)
             throws InterruptedException {
-        var size = PoolVolume.withMargin(files.usage(VolumeDriver.CURRENT).used());
+        var size = PoolVolume.withMargin(files.sizeOfCopy());
         try {
             if (promised.addAndGet(size) > files.freeSpace() - RESERVE) {
                 throw new ApiException(

@@ -337,6 +337,10 @@ public final class PoolVolume {
         return driver.freeSpace();
     }
 
+    public long sizeOfCopy() {
+        return driver.sizeOfCopy(name);
+    }
+
     public boolean hasSubvolumes() {
         return driver.hasSubvolumes();
     }

@@ -191,6 +191,11 @@ public interface VolumeDriver {
         return Long.MAX_VALUE;
     }
 
+    /// Returns the bytes that a full copy of a volume's current files would take.
+    default long sizeOfCopy(VolumeName volume) {
+        return usage(volume, CURRENT).used();
+    }
+
     /// Returns the bytes that count against a volume's quota, without its nested subvolumes; 0 if
     /// they are not counted. Takes no more than a few system calls.
     default long countedUsage(VolumeName volume) {

@@ -57,7 +57,7 @@ public record StorageTool(String program, String debianPackage) {
 
     /// Runs the program as [#attempt] does, but for up to twelve hours, for work that grows with
     /// the size of a volume.
-    ProgramResult attemptLong(String... arguments) {
+    public ProgramResult attemptLong(String... arguments) {
         return attempt(command(arguments), LONG_TIMEOUT);
     }
 

@@ -1,5 +1,8 @@
 package dev.pileus.server.instances;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import java.nio.file.Files;
+import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.testkit.Command;
@@ -78,6 +81,28 @@ class BusyExportsIT {
             db.exec("busybox", "mount", "--bind", "/mnt/volume/data", "/srv/data");
             assertOneMoment(db, volume);
         }
+    }
+
+    @Test
+    void aFullPoolExportsOnlyAPausedContainer(@OwnCluster("m1") PileusCluster own) throws IOException {
+        var small = Files.createDirectory(own.root().resolve("small"));
+        Command.of("mount", "-t", "tmpfs", "-o", "size=290m", "tmpfs", small.toString()).output();
+        own.incus("storage", "create", "small", "dir", "source=" + small);
+        own.launch("c1", "m1", "-s", "small");
+        var file = small.resolve("containers/c1/rootfs/file").toString();
+
+        Command.of("truncate", "--size=1G", file).output();
+        own.incus("export", "c1", folder.resolve("sparse.tar.gz").toString());
+
+        Command.of("fallocate", "--length=20M", file).output();
+        assertThatThrownBy(() -> own.incus("export", "c1", archive().toString()))
+                .hasMessageContaining("of free space for a temporary copy");
+        assertThat(small.resolve("containers").toFile().list()).containsExactly("c1");
+
+        own.incus("pause", "c1");
+        own.incus("export", "c1", archive().toString());
+        assertThat(own.incus("list", "c1", "-f", "csv", "-c", "s")).isEqualTo("FROZEN");
+        own.incus("delete", "--force", "c1");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.pileus.runtime.storage.dir;
 
+import dev.pileus.runtime.storage.StorageTool;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.MemberState.Usage;
 import dev.pileus.domain.storage.DriverFeatures;
@@ -24,6 +25,8 @@ import java.util.stream.Collectors;
 /// same layout overrides how the directories are made and deleted.
 public class DirVolumes implements VolumeDriver {
     static final Set<PoolFeature> FEATURES = DriverFeatures.DIR;
+
+    private static final StorageTool DU = new StorageTool("du", "coreutils");
 
     private final Path pool;
     private final DirFolders folders = new DirFolders();
@@ -170,6 +173,15 @@ public class DirVolumes implements VolumeDriver {
     @Override
     public long freeSpace() {
         return pool.toFile().getUsableSpace();
+    }
+
+    /// Counts neither holes nor further hard links, unlike [#usage].
+    @Override
+    public long sizeOfCopy(VolumeName volume) {
+        // Ignores the exit status: `du` still prints the sum if a file has vanished meanwhile.
+        var ended = DU.attemptLong("--summarize", "--block-size=1", path(volume).toString());
+        var sum = ended.output().split("\t", 2)[0];
+        return sum.matches("\\d+") ? Long.parseLong(sum) : usage(volume, CURRENT).used();
     }
 
     @Override
