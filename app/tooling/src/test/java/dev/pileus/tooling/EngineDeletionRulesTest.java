@@ -59,7 +59,7 @@ class EngineDeletionRulesTest {
                     entry("VolumeDifferences", "receive.*"),
                     entry("VolumeMoves", "remove|commitRestore"),
                     entry("SnapshotFiles", "delete|recover"),
-                    entry("UnknownData", "clearOrphan"),
+                    entry("UnknownData", "clearOrphan|discardKnown"),
                     entry("InstanceRemoval", "remove.*|undo|claim"),
                     entry("ImageFiles", "delete"),
                     entry("Archives", "delete"),

@@ -1,9 +1,7 @@
 package dev.pileus.server.instances;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import java.nio.file.Files;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.DataWorkload;
@@ -13,6 +11,8 @@ import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealBtrfs;
 import dev.pileus.testkit.RealContainers;
 import dev.pileus.testkit.RealPileus;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -84,7 +84,8 @@ class BusyExportsIT {
     }
 
     @Test
-    void aFullPoolExportsOnlyAPausedContainer(@OwnCluster("m1") PileusCluster own) throws IOException {
+    void aFullPoolExportsOnlyAPausedContainer(@OwnCluster("m1") PileusCluster own)
+            throws IOException {
         var small = Files.createDirectory(own.root().resolve("small"));
         Command.of("mount", "-t", "tmpfs", "-o", "size=290m", "tmpfs", small.toString()).output();
         own.incus("storage", "create", "small", "dir", "source=" + small);

@@ -1,6 +1,5 @@
 package dev.pileus.runtime.storage.dir;
 
-import dev.pileus.runtime.storage.StorageTool;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.MemberState.Usage;
 import dev.pileus.domain.storage.DriverFeatures;
@@ -11,6 +10,7 @@ import dev.pileus.domain.storage.VolumeName;
 import dev.pileus.domain.storage.VolumeSettings;
 import dev.pileus.runtime.storage.DirFolders;
 import dev.pileus.runtime.storage.MountedVolumes;
+import dev.pileus.runtime.storage.StorageTool;
 import dev.pileus.runtime.storage.TarStreams;
 import java.io.InputStream;
 import java.nio.file.Path;
