@@ -47,7 +47,10 @@ class BundlesTest {
                     "sandbox.properties",
                     "settings.json");
 
-    private static final Pattern LITERAL = Pattern.compile("\"([a-z]+\\.[A-Za-z0-9.-]*)\"");
+    /// Leaves out the names that types have in plan files.
+    private static final Pattern LITERAL =
+            Pattern.compile("(?<!@JsonTypeName\\()\"([a-z]+\\.[A-Za-z0-9.-]*)\"");
+
     private static final Pattern FXML_KEY = Pattern.compile("\"%([^\"]+)\"");
     private static final Pattern FXML_TEXT =
             Pattern.compile("(?:text|promptText|accessibleText|title|value)=\"([^\"%][^\"]*)\"");

@@ -48,6 +48,7 @@ class StoredNamesTest {
             cloud-request WireJson$Request
             cloud-setup SetupFile$Stored
             copy-offer CopyOffer
+            copy-record CopyRecord
             history-change RecordedEntry$ValueChange
             history-content RecordedEntry$Content
             history-ending RecordedPeriod$Ending
