@@ -276,10 +276,12 @@ class RestoreIT {
                             cluster.member("m2")
                                     .stateDir()
                                     .resolve("storage-pools/default/containers/web"));
-            assertThat(site.restore(1, "--member m3=m2 --yes"))
+            assertThat(site.restore(4, "--member m3=m2 --yes")).contains("may lack ACLs");
+            assertThat(site.restore(1, "--member m3=m2 --yes --acknowledge"))
                     .contains("may lose their hard links", "web was imported, but");
             Files.deleteIfExists(leftover);
-            assertThat(site.restore(0, "--member m3=m2 --yes")).contains("Finish the import");
+            assertThat(site.restore(0, "--member m3=m2 --yes --acknowledge"))
+                    .contains("Finish the import");
             assertThat(site.client("config device get web files source")).isEqualTo("files");
 
             assertThat(site.client("list -f csv -c nL").lines())

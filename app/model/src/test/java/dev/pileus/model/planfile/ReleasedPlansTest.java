@@ -3,6 +3,7 @@ package dev.pileus.model.planfile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.yaml.YamlReader;
+import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.internal.certificates.ClusterCertificateRequest;
 import dev.pileus.model.internal.resource.ResourceKinds;
 import dev.pileus.model.internal.wiring.Contexts;
@@ -19,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -28,6 +30,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Opens the plan files that a release saved with [ReleasedPlans].
 class ReleasedPlansTest {
+    /// Lacks the consent to the loss of ACLs, and is refused for that alone.
+    private static final String RESTORE_THROUGH_ANOTHER_MEMBER = "e153f603/plans/restore.yaml";
+
     private static final String SAVED_CERTIFICATE =
             "be981166afed36e5108c487c7e36faacf277318f01699cbcbc0fae3a08118be2";
 
@@ -72,8 +77,19 @@ class ReleasedPlansTest {
                     var file = relocated(path, folder, sample);
 
                     assertThat(Requests.of(file.request())).isEqualTo(sample.request());
-                    assertApplies(
-                            file, sample.facts().image(), Contexts.of(sample.facts()), folder);
+                    var image = sample.facts().image();
+                    var context = Contexts.of(sample.facts());
+                    if (path.endsWith(RESTORE_THROUGH_ANOTHER_MEMBER)) {
+                        assertThat(application(file, image, context, folder).obstacles())
+                                .map(obstacle -> SamplePlans.ENGLISH.text(obstacle.sentences()))
+                                .singleElement(InstanceOfAssertFactories.STRING)
+                                .endsWith(
+                                        "Make a new plan. + now: "
+                                                + SamplePlans.ENGLISH.text(
+                                                        "restore.confirm.moved"));
+                    } else {
+                        assertApplies(file, image, context, folder);
+                    }
                 });
     }
 
@@ -93,12 +109,16 @@ class ReleasedPlansTest {
                 RequestMapping.read(YamlReader.read(text).get("plan"), PlanFormat.Version2.class);
     }
 
+    private static PlannedChange application(
+            SavedPlan file, ClusterImage image, PlanningContext context, Path folder) {
+        return new PlanApplication(file, new AppliedPlans(folder, SamplePlans.CLOCK), false)
+                .plan(image, context, SamplePlans.ENGLISH);
+    }
+
     /// A consequence that differs from the saved ones is an obstacle.
     private static void assertApplies(
             SavedPlan file, ClusterImage image, PlanningContext context, Path folder) {
-        var plan =
-                new PlanApplication(file, new AppliedPlans(folder, SamplePlans.CLOCK), false)
-                        .plan(image, context, SamplePlans.ENGLISH);
+        var plan = application(file, image, context, folder);
 
         assertThat(plan.obstacles())
                 .map(obstacle -> SamplePlans.ENGLISH.text(obstacle.sentences()))

@@ -306,6 +306,9 @@ final class ArchiveSteps {
             details.add(item.capture().words());
         }
         fidelity.add(item, target);
+        if (fidelity.movesContainers()) {
+            draft.confirm("restore.confirm.moved");
+        }
         draft.touch(
                 target.creating(
                         item.kind() == BackupItem.Kind.VOLUME

@@ -21,6 +21,8 @@ import java.util.stream.Stream;
 /// Collects how restored instances and volumes will differ from their originals. Used for one plan;
 /// reads the start of each archive.
 final class RestoreFidelity {
+    private static final String MOVED = "restore.differs.moved";
+
     private final BackupChoice choice;
     private final RestoreSource source;
     private final ClusterImage image;
@@ -123,7 +125,7 @@ final class RestoreFidelity {
         }
         if (way == MemberUpload.MOVE
                 && TargetCheck.isPerMember(image, image.definitions(), target.pool())) {
-            name(cautions, "restore.differs.moved", title);
+            name(cautions, MOVED, title);
         }
         var exporter = BackupHistory.manifest(backup(item)).cluster().product();
         if (exporter.equals("pileus")) {
@@ -137,6 +139,11 @@ final class RestoreFidelity {
         if (!shift.isEmpty() && !shift.equals("[]")) {
             name(cautions, "restore.differs.acl", title);
         }
+    }
+
+    /// Returns whether another member passes a container on, which may drop its ACLs.
+    boolean movesContainers() {
+        return cautions.containsKey(MOVED);
     }
 
     void add(Remark difference) {

@@ -157,8 +157,11 @@ class RestoreFidelityTest {
         backup.way = MemberUpload.CERTIFICATE;
         assertThat(cautions(plan())).contains(MemberUpload.CLIENT).doesNotContain("ACLs");
 
+        assertThat(plan().acknowledgement()).isEmpty();
+
         backup.way = MemberUpload.MOVE;
         assertThat(cautions(plan())).contains("may lose their hard links, ACLs");
+        assertThat(plan().acknowledgement()).isPresent();
     }
 
     @Test
