@@ -58,6 +58,9 @@ final class BackupExtractCommand extends ConsoleCommand {
             description = "the custom volume")
     Optional<String> volume = Optional.empty();
 
+    @Option(names = "--bucket", paramLabel = "[POOL/]NAME[@MEMBER]", description = "the storage bucket, whose objects are its files")
+    Optional<String> bucket = Optional.empty();
+
     @Parameters(paramLabel = "PATH", description = "the file or folder in the container or volume")
     String path = "";
 
@@ -84,7 +87,7 @@ final class BackupExtractCommand extends ConsoleCommand {
     @Override
     protected int run(Invocation invocation) throws InterruptedException {
         BackupRestoreCommand.require(
-                instance.isPresent() || volume.isPresent(), "extract.usage.subject");
+                instance.isPresent() || volume.isPresent() || bucket.isPresent(), "extract.usage.subject");
         BackupRestoreCommand.require(list == output.isEmpty(), "extract.usage.action");
         BackupRestoreCommand.require(
                 !path.isEmpty() && !output.equals(Optional.of("")), "extract.usage.empty");
@@ -141,7 +144,7 @@ final class BackupExtractCommand extends ConsoleCommand {
     }
 
     private ItemArchive choose(Invocation invocation) {
-        var selection = BackupRestoreCommand.selection(project, instance, volume);
+        var selection = BackupRestoreCommand.selection(project, instance, volume, bucket);
         var choice =
                 BackupChoice.of(
                         backups.location(invocation),

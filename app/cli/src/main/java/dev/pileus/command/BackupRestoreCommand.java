@@ -1,5 +1,6 @@
 package dev.pileus.command;
 
+import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.internal.backup.restore.BackupChoice;
 import dev.pileus.model.internal.backup.restore.RestoreMapping;
@@ -50,10 +51,13 @@ final class BackupRestoreCommand extends ConsoleCommand {
             description = "only this custom volume")
     Optional<String> volume = Optional.empty();
 
+    @Option(names = "--bucket", paramLabel = "[POOL/]NAME[@MEMBER]", description = "only this storage bucket")
+    Optional<String> bucket = Optional.empty();
+
     @Option(
             names = "--name",
             paramLabel = "NAME",
-            description = "a new name for the instance or volume")
+            description = "a new name for the instance, volume or bucket")
     Optional<String> name = Optional.empty();
 
     @Option(names = "--pool", paramLabel = "OLD=NEW", description = "map a pool; may be repeated")
@@ -133,29 +137,30 @@ final class BackupRestoreCommand extends ConsoleCommand {
     }
 
     private RestoreSelection selection() {
-        var selection = selection(project, instance, volume);
+        var selection = selection(project, instance, volume, bucket);
         require(name.filter(String::isBlank).isEmpty(), "restore.usage.empty");
-        require(name.isEmpty() || instance.isPresent() || volume.isPresent(), "restore.usage.name");
+        require(name.isEmpty() || selection.kind().isPresent(), "restore.usage.name");
         require(
-                !settings || Stream.of(project, instance, volume).allMatch(Optional::isEmpty),
+                !settings || selection.equals(RestoreSelection.EVERYTHING),
                 "backupsettings.usage");
         return selection;
     }
 
-    /// Reads the options that name a project, an instance or a volume.
+    /// Reads the options that name a project, an instance, a volume or a bucket.
     static RestoreSelection selection(
-            Optional<String> project, Optional<String> instance, Optional<String> volume) {
+            Optional<String> project, Optional<String> instance, Optional<String> volume, Optional<String> bucket) {
         // An unset shell variable must not select everything.
         require(
-                Stream.of(project, instance, volume)
+                Stream.of(project, instance, volume, bucket)
                         .flatMap(Optional::stream)
                         .noneMatch(String::isBlank),
                 "restore.usage.empty");
-        require(instance.isEmpty() || volume.isEmpty(), "restore.usage.both");
+        require(Stream.of(instance, volume, bucket).flatMap(Optional::stream).count() <= 1, "restore.usage.both");
         var within = project.orElse("");
-        var parts = VOLUME.matcher(volume.orElse(""));
+        var parts = VOLUME.matcher(volume.or(() -> bucket).orElse(""));
         if (parts.matches()) {
-            return RestoreSelection.volume(
+            return new RestoreSelection(
+Optional.of(bucket.isPresent() ? BackupItem.Kind.BUCKET : BackupItem.Kind.VOLUME),
                     within,
                     Objects.toString(parts.group(1), ""),
                     parts.group(2),

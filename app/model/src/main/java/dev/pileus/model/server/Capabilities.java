@@ -106,6 +106,11 @@ public final class Capabilities {
         return server.has("direct_backup");
     }
 
+    /// Returns whether the server exports and imports buckets, which LXD does not.
+    public boolean exportsBuckets() {
+        return server.has("storage_bucket_backup");
+    }
+
     public boolean exportsIsoVolumes() {
         return server.has("backup_iso");
     }

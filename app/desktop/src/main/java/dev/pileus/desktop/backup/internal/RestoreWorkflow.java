@@ -186,6 +186,7 @@ final class RestoreWorkflow extends WizardWorkflow<RestoreWorkflow.Page> {
                             switch (one.kind()) {
                                 case INSTANCE ->
                                         RestoreSelection.instance(one.project(), one.name());
+                                case BUCKET -> RestoreSelection.of(one);
                                 case VOLUME ->
                                         RestoreSelection.volume(
                                                 one.project(),

@@ -14,7 +14,8 @@ import java.util.Map;
 /// @param name qualified by project, and for a volume by pool and member
 /// @param origin the UUID, or else the creation time, which tells it from a later namesake
 public record DataIdentity(Kind kind, String name, String origin) {
-    /// What is identified. Of a pool or project, only the definition is meant.
+    /// What is identified. Of a pool or project, only the definition is meant. A bucket counts as a
+    /// volume.
     public enum Kind {
         INSTANCE,
         VOLUME,
@@ -31,9 +32,10 @@ public record DataIdentity(Kind kind, String name, String origin) {
 
     public static DataIdentity of(String pool, StorageVolume volume) {
         var member = List.of("", "none").contains(volume.location()) ? "" : "@" + volume.location();
+        var folder = volume.type().equals(StorageVolume.BUCKET) ? "/buckets/" : "/";
         return new DataIdentity(
                 Kind.VOLUME,
-                volume.project() + "/" + pool + "/" + volume.name() + member,
+                volume.project() + "/" + pool + folder + volume.name() + member,
                 origin(volume.config(), volume.createdAt()));
     }
 

@@ -1,17 +1,23 @@
 package dev.pileus.client.internal.exports;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.pileus.api.StorageVolume;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/// An instance or custom volume to export.
+/// An instance, custom volume or bucket to export.
 ///
 /// @param pool empty for an instance
-/// @param member the member that stores a volume; otherwise empty
-public record ExportSource(String project, String pool, String member, String name) {
+/// @param member the member that stores a volume or bucket; otherwise empty
+public record ExportSource(String project, String pool, String member, String name, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean bucket) {
     public ExportSource {
         Stream.of(project, pool, member, name).forEach(Objects::requireNonNull);
+    }
+
+    /// Names an instance or custom volume.
+    public ExportSource(String project, String pool, String member, String name) {
+        this(project, pool, member, name, false);
     }
 
     public static ExportSource instance(String project, String name) {
@@ -20,6 +26,9 @@ public record ExportSource(String project, String pool, String member, String na
 
     /// Returns the segments of a path below `/1.0`.
     public List<String> path(String... below) {
+        if (bucket) {
+            return Stream.concat(Stream.of("storage-pools", pool, "buckets", name), Stream.of(below)).toList();
+        }
         var own =
                 pool.isEmpty()
                         ? Stream.of("instances", name)

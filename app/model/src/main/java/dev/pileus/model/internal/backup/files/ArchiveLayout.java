@@ -35,9 +35,11 @@ final class ArchiveLayout {
         var instance = item.instance();
         var volume = item.volume();
         var root =
-                item.kind() == BackupItem.Kind.INSTANCE
-                        ? List.of("backup", "container", "rootfs")
-                        : List.of("backup", "volume");
+                switch (item.kind()) {
+                    case INSTANCE -> List.of("backup", "container", "rootfs");
+                    case VOLUME -> List.of("backup", "volume");
+                    case BUCKET -> List.of("backup", "bucket");
+                };
         disks.add(new Disk(root, "/", "", ""));
         if (instance != null) {
             ids.put("", IdMap.of(instance.config()));

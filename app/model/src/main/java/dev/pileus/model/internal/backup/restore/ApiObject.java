@@ -34,6 +34,11 @@ record ApiObject(List<String> path, String project, String member) {
     static ApiObject of(BackupItem.Kind kind, ImportTarget target) {
         return switch (kind) {
             case INSTANCE -> of("instances", target.project(), target.name());
+            case BUCKET ->
+                    new ApiObject(
+                            List.of("storage-pools", target.pool(), "buckets", target.name()),
+                            target.project(),
+                            target.member());
             case VOLUME ->
                     new ApiObject(
                             List.of(

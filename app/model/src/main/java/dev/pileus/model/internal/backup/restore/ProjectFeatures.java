@@ -4,6 +4,7 @@ package dev.pileus.model.internal.backup.restore;
 final class ProjectFeatures {
     static final String PROFILES = "features.profiles";
     static final String NETWORKS = "features.networks";
+    static final String BUCKETS = "features.storage.buckets";
     static final String VOLUMES = "features.storage.volumes";
 
     private ProjectFeatures() {}

@@ -38,6 +38,7 @@ final class RestoreDraft {
         VOLUMES,
         PROFILES,
         INSTANCES,
+        BUCKETS,
         BALANCERS,
         IMAGES,
         CONSTRAINTS,

@@ -23,27 +23,32 @@ public final class RestoreNames {
         return name;
     }
 
-    /// Returns whether the item's project has an instance of that name, or a volume in its pool.
+    /// Returns whether the item's project has an instance of that name, or a volume or bucket in its pool.
     public static boolean isTaken(String name, BackupItem item, ClusterImage image) {
         return switch (item.kind()) {
             case INSTANCE -> image.instance(new InstanceKey(item.project(), name)).isPresent();
-            case VOLUME ->
+            case VOLUME, BUCKET ->
                     image.definitions().pool(item.pool()).stream()
                             .flatMap(pool -> pool.usedBy().stream())
                             .anyMatch(url -> isVolume(url, name, item));
         };
     }
 
-    /// Returns whether an entry of a pool's `used_by` is that volume, in the item's project and on
+    /// Returns whether an entry of a pool's `used_by` is that volume or bucket, in the item's project and on
     /// its member.
     static boolean isVolume(String url, String name, BackupItem item) {
+        return isAt(url, item.kind(), new ImportTarget(item.project(), name, item.pool(), item.member()));
+    }
+
+    static boolean isAt(String url, BackupItem.Kind kind, ImportTarget place) {
         var parts = List.of(url.split("[?&]"));
-        return parts.getFirst().endsWith("/volumes/custom/" + name)
+        var collection = kind == BackupItem.Kind.BUCKET ? "/buckets/" : "/volumes/custom/";
+        return parts.getFirst().endsWith(collection + place.name())
                 && (url.contains("project=")
-                        ? parts.contains("project=" + item.project())
-                        : item.project().equals("default"))
+                        ? parts.contains("project=" + place.project())
+                        : place.project().equals("default"))
                 && (!url.contains("target=")
-                        || item.member().isEmpty()
-                        || parts.contains("target=" + item.member()));
+                        || place.member().isEmpty()
+                        || parts.contains("target=" + place.member()));
     }
 }

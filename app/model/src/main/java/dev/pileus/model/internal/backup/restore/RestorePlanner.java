@@ -121,6 +121,8 @@ public final class RestorePlanner {
                             rewrite,
                             draft)
                     .addAll();
+            var buckets = new BucketSteps(fidelity, request, mapping, target, planned, draft);
+            scope.buckets().forEach(buckets::add);
             settings.ifPresent(one -> one.addSteps(scope, target, mapping, planned, draft));
             addDoubts(scope, request.selection(), draft);
             addDamage(fidelity.findings().backups(), draft);

@@ -33,6 +33,7 @@ final class RestoreScope {
     private final Map<String, List<BackupItem>> volumesByName;
     private final List<BackupItem> instances;
     private final List<BackupItem> volumes;
+    private final List<BackupItem> buckets;
     private final List<Profile> profiles;
 
     RestoreScope(BackupManifest manifest, BackupDefinitions saved, RestoreSelection selection) {
@@ -48,6 +49,7 @@ final class RestoreScope {
                                 instances.stream().flatMap(one -> volumesOf(one).stream()))
                         .distinct()
                         .toList();
+        buckets = all(BackupItem.Kind.BUCKET).filter(selection::includes).toList();
         profiles =
                 saved.profiles().stream()
                         .filter(one ->
@@ -87,8 +89,12 @@ final class RestoreScope {
         return volumes;
     }
 
+    List<BackupItem> buckets() {
+        return buckets;
+    }
+
     Stream<BackupItem> items() {
-        return Stream.concat(volumes.stream(), instances.stream());
+        return Stream.of(volumes, instances, buckets).flatMap(List::stream);
     }
 
     List<Profile> profiles() {

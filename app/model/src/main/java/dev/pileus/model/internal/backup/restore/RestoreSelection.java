@@ -22,7 +22,7 @@ public record RestoreSelection(
                 Optional.of(BackupItem.Kind.VOLUME), project, pool, name, member);
     }
 
-    static RestoreSelection of(BackupItem item) {
+    public static RestoreSelection of(BackupItem item) {
         return new RestoreSelection(
                 Optional.of(item.kind()), item.project(), item.pool(), item.name(), item.member());
     }

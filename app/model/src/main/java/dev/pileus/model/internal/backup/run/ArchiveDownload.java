@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Exports one instance or volume into a draft. The archive is written, hashed and tested for its
+/// Exports one instance, volume or bucket into a draft. The archive is written, hashed and tested for its
 /// proper end in one pass. Thread-safe.
 record ArchiveDownload(
         ServerApi api,
@@ -74,14 +74,14 @@ record ArchiveDownload(
             LongConsumer progress) {
         boolean rewrites = (marked && one.volume() == null) || !snapshot.isEmpty();
         var algorithms =
-                new ArrayDeque<>(unpacks(one) ? PlainDownload.fastAlgorithms() : List.of("gzip"));
+                new ArrayDeque<>(unpacks(one) && !one.isBucket() ? PlainDownload.fastAlgorithms() : List.of("gzip"));
         for (int failures = 0; ; ) {
             var before = one.snapshots(api);
             rewrites |= before.stream().anyMatch(StagedExports::isTemporarySnapshot);
             var algorithm =
                     rewrites || unpacks(one)
                             ? algorithms.element()
-                            : one.format(settings).algorithm();
+                            : format(one).algorithm();
             try {
                 return new Attempt(this, one, snapshot, lost, rewrites, algorithm, before, progress)
                         .run();
@@ -108,7 +108,13 @@ record ArchiveDownload(
     }
 
     private boolean unpacks(BackupCandidate one) {
-        return one.isUnpackedFor(staged.store());
+        return one.isUnpackedFor(staged.store())
+                && (!one.isBucket() || Buckets.format(survey.server()) == ArchiveFormat.GZIP);
+    }
+
+    /// Returns the format of the stored file.
+    private ArchiveFormat format(BackupCandidate one) {
+        return one.isBucket() && !unpacks(one) ? Buckets.format(survey.server()) : one.format(settings);
     }
 
     private static boolean fallBack(Queue<String> algorithms) {
@@ -242,7 +248,7 @@ record ArchiveDownload(
             return owner.survey.streams(
                     rewrites || owner.unpacks(one)
                             ? ArchiveFormat.GZIP
-                            : one.format(owner.settings));
+                            : owner.format(one));
         }
 
         private BrokenExport brokenOff(Phrase otherwise) {
@@ -261,7 +267,7 @@ record ArchiveDownload(
                                 new Phrase.Bytes(length),
                                 new Phrase.Bytes(free)));
             }
-            var wanted = one.format(owner.settings);
+            var wanted = owner.format(one);
             var format = rewrites ? LocalCompression.nearest(wanted) : wanted;
             var unpacked = new AtomicLong();
             var file =

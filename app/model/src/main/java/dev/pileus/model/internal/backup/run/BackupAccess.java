@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.backup.run;
 
+import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.api.Project;
 import dev.pileus.api.Server;
 import dev.pileus.client.Endpoint;
@@ -26,7 +27,7 @@ final class BackupAccess {
         /// `used_by` too, and any project may share the volumes of the default one.
         Set<String> obscured(List<BackupCandidate> candidates) {
             return candidates.stream()
-                    .filter(one -> one.volume() != null && !one.isIso())
+                    .filter(one -> one.kind() == BackupItem.Kind.VOLUME && !one.isIso())
                     .filter(one ->
                             mayMiss.test(
                                     one.project().equals(Project.DEFAULT) ? "" : one.project()))

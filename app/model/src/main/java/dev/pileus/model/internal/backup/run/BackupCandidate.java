@@ -17,7 +17,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// An instance or custom volume that is to be exported. The components are those of its
+/// An instance, custom volume or bucket that is to be exported. The components are those of its
 /// [BackupItem].
 record BackupCandidate(
         String project,
@@ -55,7 +55,14 @@ record BackupCandidate(
     }
 
     Kind kind() {
-        return volume == null ? Kind.INSTANCE : Kind.VOLUME;
+        if (volume == null) {
+            return Kind.INSTANCE;
+        }
+        return volume.type().equals(StorageVolume.BUCKET) ? Kind.BUCKET : Kind.VOLUME;
+    }
+
+    boolean isBucket() {
+        return kind() == Kind.BUCKET;
     }
 
     String label() {
@@ -103,7 +110,7 @@ record BackupCandidate(
 
     /// Reads the names of its snapshots; blocks.
     List<String> snapshots(ServerApi api) {
-        if (isIso()) {
+        if (isIso() || isBucket()) {
             return List.of();
         }
         return volume != null
@@ -116,7 +123,7 @@ record BackupCandidate(
     ExportSource source() {
         return volume == null
                 ? ExportSource.instance(project, name)
-                : new ExportSource(project, pool, member, name);
+                : new ExportSource(project, pool, member, name, isBucket());
     }
 
     BackupItem stored(String file, long bytes, String sha256) {

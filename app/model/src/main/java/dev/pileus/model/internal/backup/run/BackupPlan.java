@@ -149,7 +149,7 @@ public final class BackupPlan {
         var id = BackupNames.ID.format(preparedAt);
         var manifest =
                 new BackupManifest(
-                        BackupManifest.versionFor(settings().scope(), preview.capture().expected()),
+                        BackupManifest.versionFor(settings().scope(), preview.capture().expected(), preview.survey().omissions()),
                         preparedAt,
                         preparedAt,
                         preview.survey().source(connection.connection().name()),
@@ -231,7 +231,7 @@ public final class BackupPlan {
             int leftovers = staged.clearAll();
             var manifest =
                     new BackupManifest(
-                            BackupManifest.versionFor(settings().scope(), items),
+                            BackupManifest.versionFor(settings().scope(), items, omissions),
                             started,
                             time.instant(),
                             source,

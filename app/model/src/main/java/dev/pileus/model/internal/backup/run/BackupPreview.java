@@ -99,7 +99,11 @@ public record BackupPreview(
                 one.label(),
                 messages.text(one.title()),
                 messages.text(
-                        one.volume() == null ? "backup.plan.instance" : "backup.plan.volume",
+                        switch (one.kind()) {
+                            case INSTANCE -> "backup.plan.instance";
+                            case VOLUME -> "backup.plan.volume";
+                            case BUCKET -> "backup.plan.bucket";
+                        },
                         one.running() && !capture.refused().containsKey(one.label()) ? 1 : 0,
                         messages.text(Capture.of(capture.method(one)).words())),
                 one.member(),

@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.backup.run;
 
+import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Flags;
 import dev.pileus.api.Image;
@@ -75,7 +76,7 @@ record BackupSurvey(
                 listed.isEmpty()
                         ? Map.of("", server.config())
                         : Reads.byKey(online, member -> probe(api, member));
-        var inventory = ScopeContents.read(api, scope, reads);
+        var inventory = ScopeContents.read(api, server, scope, reads);
         var view = BackupAccess.check(api, server, inventory, reads);
         var settings =
                 scope.isEverything()
@@ -91,7 +92,8 @@ record BackupSurvey(
                 .forEach(member -> reads.omit(Reason.UNREACHABLE, member, ""));
         var candidates = new ArrayList<BackupCandidate>();
         for (var one : selected) {
-            hindrance(one, server, reachable)
+            Buckets.hindrance(one, server, inventory.pools())
+.or(() -> hindrance(one, server, reachable))
                     .ifPresentOrElse(
                             reason -> reads.omit(reason, one.label(), ""),
                             () -> candidates.add(one));
@@ -103,9 +105,6 @@ record BackupSurvey(
         omitHostDisks(inventory, reads);
         if (new InternalCapabilities(server).exportSkipsVolumeFiles()) {
             new SkippedFiles(api, reads).omit(candidates, inventory);
-        }
-        if (Capabilities.of(server).hasBuckets() && scope.takesWholeProjects()) {
-            omitBuckets(api, inventory, reads);
         }
         return new BackupSurvey(
                 server,
@@ -147,7 +146,7 @@ record BackupSurvey(
         }
         var settings = reachable.getOrDefault(one.member(), Map.of());
         boolean ofServer =
-                one.volume() != null
+                one.kind() == BackupItem.Kind.VOLUME
                         && one.project().equals(Project.DEFAULT)
                         && SERVER_VOLUMES.stream()
                                 .anyMatch(key ->
@@ -165,23 +164,6 @@ record BackupSurvey(
                                     Reason.HOST_DISK,
                                     BackupCandidate.of(instance).label(),
                                     source));
-        }
-    }
-
-    private static void omitBuckets(ServerApi api, ScopeContents inventory, SurveyReads reads) {
-        for (var pool : inventory.pools()) {
-            // A pool whose driver has no buckets refuses the list.
-            Reads.each(
-                            inventory.owners("features.storage.buckets"),
-                            project ->
-                                    Reads.attempt(() -> api.volumes().buckets(project, pool.name()))
-                                            .orElse(List.of())
-                                            .stream())
-                    .forEach(bucket ->
-                            reads.omit(
-                                    Reason.BUCKET,
-                                    bucket.project() + "/" + pool.name() + "/" + bucket.name(),
-                                    ""));
         }
     }
 

@@ -267,7 +267,9 @@ final class CapturePlan {
         var actions = targets.stream().map(InterruptionTarget::action).collect(Collectors.toSet());
         boolean written = writers.running(disk).findAny().isPresent();
         Method method;
-        if (!written || actions.equals(Set.of(Action.STOP))) {
+        if (disk.isBucket()) {
+            method = Method.OBJECTS;
+        } else if (!written || actions.equals(Set.of(Action.STOP))) {
             method = Method.STOPPED;
         } else if (actions.contains(Action.PAUSE)) {
             method = Method.PAUSED;

@@ -39,7 +39,13 @@ final class DraftFiles {
     /// Returns the relative path for an archive. It is ASCII, and is legal and unique on Linux,
     /// macOS and Windows, so that the folder can be copied among them.
     synchronized String fileFor(BackupCandidate one, ArchiveFormat format) {
-        var path = claim(one.volume() == null ? "instances" : "volumes", one.project(), "");
+        var top =
+                switch (one.kind()) {
+                    case INSTANCE -> "instances";
+                    case VOLUME -> "volumes";
+                    case BUCKET -> "buckets";
+                };
+        var path = claim(top, one.project(), "");
         if (one.volume() != null) {
             path = claim(path, one.pool(), "");
             path = one.member().isEmpty() ? path : claim(path, one.member(), "");

@@ -1,5 +1,7 @@
 package dev.pileus.model.internal.backup.run;
 
+import dev.pileus.model.server.Capabilities;
+import dev.pileus.api.Server;
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Project;
@@ -20,9 +22,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The instances and custom volumes of a cluster, and the selection of those in a scope.
+/// The instances, custom volumes and buckets of a cluster, and the selection of those in a scope.
 ///
-/// @param volumes at least those that the scope's projects can use
+/// @param volumes at least those that the scope's projects can use, and likewise the buckets
 record ScopeContents(
         BackupScope scope,
         List<Project> projects,
@@ -37,7 +39,7 @@ record ScopeContents(
     /// Lists the cluster's contents.
     ///
     /// @throws ClientException if not even the projects can be listed
-    static ScopeContents read(ServerApi api, BackupScope scope, SurveyReads reads) {
+    static ScopeContents read(ServerApi api, Server server, BackupScope scope, SurveyReads reads) {
         var listed = api.projects().list();
         var scratch =
                 listed.stream()
@@ -55,11 +57,17 @@ record ScopeContents(
                         owner ->
                                 pools.stream()
                                         .flatMap(pool -> volumes(api, owner, pool.name(), reads)));
+        var buckets =
+                Capabilities.of(server).hasBuckets()
+                        ? Reads.each(
+                                owners(projects, scope, "features.storage.buckets"),
+                                owner -> Buckets.list(api, owner, pools, scope, reads))
+                        : List.<BackupCandidate>of();
         var instances =
                 reads.list("instances", () -> instances(api, projects)).stream()
                         .filter(one -> !scratch.contains(one.project()))
                         .toList();
-        return new ScopeContents(scope, projects, pools, instances, volumes);
+        return new ScopeContents(scope, projects, pools, instances, Stream.concat(volumes.stream(), buckets.stream()).toList());
     }
 
     /// Asks within a project that the client sees, since a request without one means the default.
@@ -211,6 +219,7 @@ record ScopeContents(
     Map<String, List<Attachment>> attachments() {
         var byName =
                 volumes.stream()
+                        .filter(one -> !one.isBucket())
                         .collect(
                                 Collectors.groupingBy(
                                         one -> List.of(one.project(), one.pool(), one.name())));

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// @param capture derived from `running` if a manifest lacks it
 /// @param unpackedBytes the size of the uncompressed archive; 0 if unknown
 /// @param instance the server's record, if the kind is `INSTANCE`
-/// @param volume the server's record, if the kind is `VOLUME`
+/// @param volume the server's record, if the kind is `VOLUME` or `BUCKET`
 public record BackupItem(
         Kind kind,
         String project,
@@ -46,7 +46,9 @@ public record BackupItem(
         @JsonProperty("instance")
         INSTANCE,
         @JsonProperty("volume")
-        VOLUME
+        VOLUME,
+        @JsonProperty("bucket")
+        BUCKET
     }
 
     public BackupItem {
@@ -113,15 +115,16 @@ public record BackupItem(
                                 Optional.ofNullable(volume).map(one -> DataIdentity.of(pool, one)))
                         .map(DataIdentity::origin);
         return new DataIdentity(
-                DataIdentity.Kind.valueOf(kind.name()), label(), origin.orElse(uuid));
+                kind == Kind.INSTANCE ? DataIdentity.Kind.INSTANCE : DataIdentity.Kind.VOLUME, label(), origin.orElse(uuid));
     }
 
-    /// Returns `PROJECT/NAME` for an instance, and `PROJECT/POOL/NAME@MEMBER` for a volume.
+    /// Returns `PROJECT/NAME` for an instance, `PROJECT/POOL/NAME@MEMBER` for a volume, and
+    /// `PROJECT/POOL/buckets/NAME@MEMBER` for a bucket.
     public String label() {
         return label(kind, project, pool, name, member);
     }
 
-    /// Returns the label of an instance, and describes a volume in words.
+    /// Returns the label of an instance, and describes a volume or bucket in words.
     public Phrase title() {
         return title(kind, project, pool, name, member);
     }
@@ -130,12 +133,15 @@ public record BackupItem(
         return kind == Kind.INSTANCE
                 ? Phrase.verbatim(label(kind, project, pool, name, member))
                 : Phrase.of(
-                        VOLUME_TITLE, project + "/" + name, pool, member.isEmpty() ? 0 : 1, member);
+                        kind == Kind.BUCKET ? "backup.bucket.title" : VOLUME_TITLE, project + "/" + name, pool, member.isEmpty() ? 0 : 1, member);
     }
 
     public static String label(Kind kind, String project, String pool, String name, String member) {
-        return kind == Kind.INSTANCE
-                ? project + "/" + name
-                : project + "/" + pool + "/" + name + (member.isEmpty() ? "" : "@" + member);
+        var place = member.isEmpty() ? "" : "@" + member;
+        return switch (kind) {
+            case INSTANCE -> project + "/" + name;
+            case VOLUME -> project + "/" + pool + "/" + name + place;
+            case BUCKET -> project + "/" + pool + "/buckets/" + name + place;
+        };
     }
 }

@@ -53,9 +53,12 @@ public record BackupManifest(
 
     /// Returns the oldest format that holds a backup. A reader of format 1 would ignore tags, and
     /// take the backup for one of everything. One of format 2 would ignore a [CaptureFault], and
-    /// take it for complete.
-    public static int versionFor(BackupScope scope, List<BackupItem> items) {
-        if (!Capture.faults(items).isEmpty()) {
+    /// take it for complete; it would take one that names buckets for damaged.
+    public static int versionFor(
+            BackupScope scope, List<BackupItem> items, List<BackupOmission> omissions) {
+        if (!Capture.faults(items).isEmpty()
+                || items.stream().anyMatch(item -> item.kind() == BackupItem.Kind.BUCKET)
+                || omissions.stream().anyMatch(one -> one.reason() == BackupOmission.Reason.UNEXPORTABLE)) {
             return VERSION;
         }
         return scope.tags().isEmpty() ? 1 : 2;

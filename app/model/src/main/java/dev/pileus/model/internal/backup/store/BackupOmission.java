@@ -35,11 +35,14 @@ public record BackupOmission(Reason reason, String subject, String detail) {
         SETTINGS_HIDDEN(false),
         THINNED(true),
         SKIPPED(true),
+        /// A bucket that its server cannot export, and that the user has not excluded.
+        UNEXPORTABLE(true),
         UNLISTED(false),
         APPEARED(false),
         DELETED(false),
         SHARED_VOLUME(false),
         HOST_DISK(false),
+        /// A bucket that the user has excluded; up to release 0.6.0, any bucket.
         BUCKET(false),
         ISO(false),
         SERVER_VOLUME(false);

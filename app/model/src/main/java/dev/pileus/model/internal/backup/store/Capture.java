@@ -37,7 +37,9 @@ public record Capture(
         /// The snapshot is atomic, but those of the instance's other disks show other moments.
         SEPARATE,
         /// Read while running: the files may be of different moments.
-        RUNNING;
+        RUNNING,
+        /// A bucket, which has no snapshots. Each object is whole, and S3 promises a reader no more.
+        OBJECTS;
 
         @JsonValue
         public String id() {

@@ -50,7 +50,7 @@ public final class StoreScenario {
                             .toList();
             return draft.publish(
                     new BackupManifest(
-                            BackupManifest.versionFor(BackupScope.EVERYTHING, items),
+                            BackupManifest.versionFor(BackupScope.EVERYTHING, items, List.of()),
                             now,
                             now,
                             PROD,

@@ -227,6 +227,24 @@ class BackupSurveyTest {
         assertThat(reasons()).containsOnly(Reason.UNREAD);
     }
 
+    @Test
+    void aBucketThatTheServerCannotExportIsAFaultUnlessItIsExcluded() {
+        var path = "/1.0/storage-pools/local/buckets";
+        settings(Map.of("core.https_address", ":8443"), "storage_buckets");
+        lxd.answer(path, List.of(Map.of("name", "photos", "location", "none")));
+        assertThat(survey().omissions())
+                .containsExactly(new BackupOmission(Reason.UNEXPORTABLE, "default/local/buckets/photos", ""));
+        assertThat(Reason.UNEXPORTABLE.isFault()).isTrue();
+
+        lxd.answer(path, List.of(Map.of("name", "photos", "config", Map.of(Buckets.SKIP_KEY, "true"))));
+        assertThat(reasons()).containsExactly(Reason.BUCKET);
+
+        lxd.fail(path, 400, "Storage pool does not support buckets");
+        assertThat(reasons()).isEmpty();
+        lxd.fail(path, 500, "database is locked");
+        assertThat(reasons()).containsExactly(Reason.UNREAD);
+    }
+
     private void settings(Map<String, String> config, String... extensions) {
         lxd.answer(
                 "/1.0",
