@@ -51,7 +51,7 @@ final class CaptureSession implements AutoCloseable {
 
     private CaptureGroup group;
     private @Nullable Interruption interruption;
-    private Turns.Turn copying = () -> {};
+    private CaptureTurns.Turn copying = () -> {};
     private long pauseMillis;
 
     /// What the sessions of one run have in common.
@@ -59,11 +59,11 @@ final class CaptureSession implements AutoCloseable {
     /// @param members lets one group at a time keep copies on a member, so that its room is known
     /// @param services keeps the replicas of a service from being paused at once
     record Shared(
-            Interruptions interruptions, SnapshotCopies copies, Turns members, Turns services) {
+            Interruptions interruptions, SnapshotCopies copies, CaptureTurns members, CaptureTurns services) {
         static Shared of(Interruptions interruptions, ArchiveDownload download, BackupRoom room) {
             var sizes = new DiskSizes(download.api(), download.survey().inventory());
             var copies = new SnapshotCopies(download.api(), sizes, room);
-            return new Shared(interruptions, copies, new Turns(), new Turns());
+            return new Shared(interruptions, copies, new CaptureTurns(), new CaptureTurns());
         }
     }
 

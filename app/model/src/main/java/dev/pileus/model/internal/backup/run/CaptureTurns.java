@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 
 /// Lets one thread at a time work on each of some named things. Thread-safe.
-final class Turns {
+final class CaptureTurns {
     private final Map<String, Semaphore> byName = new ConcurrentHashMap<>();
 
     /// The turns that a thread has taken.
