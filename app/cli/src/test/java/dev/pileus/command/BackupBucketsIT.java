@@ -42,8 +42,9 @@ class BackupBucketsIT {
                             "volumes/default/default/m2/photos.tar.gz",
                             "buckets/default/default/m2/photos.tar.gz");
             var from = "--from=" + backups.store();
-            assertThat(backups.pileus("backup", "extract", from, "--bucket=photos", "/2027/cat", "--output=-").out())
-                    .isEqualTo("a cat");
+            var cat = home.resolve("cat");
+            var extract = backups.pileus("backup", "extract", from, "--bucket=photos", "/2027/cat", "--output=" + cat);
+            assertThat(cat).as(extract.toString()).hasContent("a cat");
             assertThat(restore(backups, "--bucket=photos").toString()).contains("The name is taken");
             assertThat(restore(backups, "--bucket=photos", "--name=twin").toString())
                     .contains("has the access keys of the bucket photos");

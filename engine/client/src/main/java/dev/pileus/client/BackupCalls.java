@@ -102,7 +102,7 @@ public final class BackupCalls {
             ExportOptions options,
             Path file,
             ExportProgress progress) {
-        export(new ExportSource(project, pool, member, volume), options, file, progress);
+        export(ExportSource.volume(project, pool, member, volume), options, file, progress);
     }
 
     /// Reads an export with its snapshots while the server packs it; needs `direct_backup`. A
@@ -246,6 +246,23 @@ public final class BackupCalls {
             LongConsumer progress) {
         var options = Map.of("name", name, "type", StorageVolume.ISO);
         return upload(newVolume(project, pool, member), Transfer.file(file, progress), options);
+    }
+
+    /// Uploads the archive of a bucket, with its access keys; needs `storage_bucket_backup`.
+    ///
+    /// @param member empty on a shared pool or a standalone server
+    public Accepted importBucket(
+            String project,
+            String pool,
+            String member,
+            UploadSource file,
+            String name,
+            LongConsumer progress) {
+        var request =
+                ApiRequest.of("POST", "storage-pools", pool, "buckets")
+                        .query("project", project)
+                        .query("target", member);
+        return upload(request, Transfer.file(file, progress), Map.of("name", name));
     }
 
     private static ApiRequest newVolume(String project, String pool, String member) {

@@ -1,7 +1,5 @@
 package dev.pileus.client;
 
-import java.util.function.LongConsumer;
-import java.time.Duration;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.Operation;
@@ -19,9 +17,6 @@ import java.util.stream.Stream;
 
 /// `/1.0/storage-pools/POOL/volumes/custom`: custom storage volumes.
 public final class VolumeCalls {
-    /// How long a server may take to store an upload.
-    private static final Duration UPLOAD = Duration.ofHours(6);
-
     private final Calls calls;
 
     VolumeCalls(Calls calls) {
@@ -72,21 +67,6 @@ public final class VolumeCalls {
                                 project,
                                 bucket.createdAt()))
                 .toList();
-    }
-
-    /// Uploads the archive of a bucket, with its access keys; needs `storage_bucket_backup`.
-    ///
-    /// @param member empty on a shared pool or a standalone server
-    /// @param progress receives the number of bytes sent so far
-    public Accepted importBucket(
-            String project, String pool, String member, UploadSource file, String name, LongConsumer progress) {
-        var request =
-                ApiRequest.of("POST", "storage-pools", pool, "buckets")
-                        .query("project", project)
-                        .query("target", member);
-        return new Transfer(calls.withMinimumTimeout(UPLOAD), request)
-                .put(Transfer.file(file, progress), Map.of("X-Incus-name", name))
-                .accepted();
     }
 
     /// Reads a volume list, dropping the snapshots that Incus and LXD include as `VOLUME/SNAPSHOT`.

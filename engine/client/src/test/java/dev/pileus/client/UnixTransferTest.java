@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(OS.LINUX)
 class UnixTransferTest {
     private static final String HEAD = "HTTP/1.1 200 OK\r\nContent-Length: 1\r\n\r\n";
-    private static final ExportSource WEB = new ExportSource("default", "", "", "web");
+    private static final ExportSource WEB = ExportSource.instance("default", "web");
 
     @TempDir Path directory;
     private volatile boolean reading;

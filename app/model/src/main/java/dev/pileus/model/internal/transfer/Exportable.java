@@ -44,7 +44,7 @@ record Exportable(ExportSource source, boolean isIso, Map<String, IdMap> shifts)
     static Exportable of(VolumeReading reading) {
         var place = reading.entity();
         return new Exportable(
-                new ExportSource(place.project(), place.pool(), place.location(), place.name()),
+                ExportSource.volume(place.project(), place.pool(), place.location(), place.name()),
                 reading.volume().contentType().equals(StorageVolume.ISO),
                 Map.of(VOLUME, IdMap.of(reading.volume().config())));
     }
@@ -59,7 +59,7 @@ record Exportable(ExportSource source, boolean isIso, Map<String, IdMap> shifts)
     Exportable renamed(UnaryOperator<String> naming) {
         var name = naming.apply(source.name());
         return new Exportable(
-                new ExportSource(source.project(), source.pool(), source.member(), name),
+                new ExportSource(source.project(), source.pool(), source.member(), name, source.bucket()),
                 isIso,
                 shifts);
     }

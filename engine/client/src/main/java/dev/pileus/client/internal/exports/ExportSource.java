@@ -15,13 +15,12 @@ public record ExportSource(String project, String pool, String member, String na
         Stream.of(project, pool, member, name).forEach(Objects::requireNonNull);
     }
 
-    /// Names an instance or custom volume.
-    public ExportSource(String project, String pool, String member, String name) {
-        this(project, pool, member, name, false);
+    public static ExportSource instance(String project, String name) {
+        return new ExportSource(project, "", "", name, false);
     }
 
-    public static ExportSource instance(String project, String name) {
-        return new ExportSource(project, "", "", name);
+    public static ExportSource volume(String project, String pool, String member, String name) {
+        return new ExportSource(project, pool, member, name, false);
     }
 
     /// Returns the segments of a path below `/1.0`.

@@ -1,5 +1,6 @@
 package dev.pileus.model.internal.backup.restore;
 
+import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceUpdate;
@@ -27,7 +28,7 @@ import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 
-/// Creates an instance or a custom volume from an archive, on a chosen member and never in place of
+/// Creates an instance, a custom volume or a bucket from an archive, on a chosen member and never in place of
 /// another.
 public sealed interface ArchiveImport extends ContextTask {
     Duration TIMEOUT = Duration.ofHours(24);
@@ -142,6 +143,24 @@ public sealed interface ArchiveImport extends ContextTask {
                     target.member(),
                     target.name(),
                     archive.writer(file, sent));
+        }
+    }
+
+    record OfBucket(ArchiveSource file, ImportTarget target) implements ArchiveImport {
+        @Override
+        public void requireFreeName(ServerApi server) {
+            if (ApiObject.of(BackupItem.Kind.BUCKET, target).find(server).isPresent()) {
+                throw new FailedException(Phrase.of("definitions.name.taken", target.name()));
+            }
+        }
+
+        @Override
+        public void create(StepContext context) {
+            var calls = context.server().backups();
+            upload(
+                    context,
+                    file,
+                    sent -> calls.importBucket(target.project(), target.pool(), target.member(), file, target.name(), sent));
         }
     }
 

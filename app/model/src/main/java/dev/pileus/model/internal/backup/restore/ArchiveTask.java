@@ -41,7 +41,7 @@ record ArchiveTask(
         List<ClusterGroup> groups)
         implements ContextTask, Expecting, Affecting {
     /// The progress (0 to 1) at which the checksum is known.
-    static final double VERIFIED = 0.15;
+    private static final double VERIFIED = 0.15;
 
     @Override
     public void run(StepContext context) {
@@ -58,16 +58,6 @@ record ArchiveTask(
                         .isPresent()) {
             instance.finish(context);
         } else {
-            verify(backup, item, context);
-            upload.requireFreeName(server);
-            journal.begin(object, item.sha256(), expectedUuid());
-            upload.create(context.part(VERIFIED, 1));
-        }
-        journal.end(object, item.sha256(), server);
-    }
-
-    /// Fails, and marks the backup, if an archive does not match its checksum.
-    static void verify(StoredBackup backup, BackupItem item, StepContext context) {
             BackupVerifier.verify(
                             backup,
                             item,
@@ -78,6 +68,11 @@ record ArchiveTask(
                                 new Phrase.Joined(
                                         " ", List.of(damage, Phrase.of("restore.item.damaged"))));
                     });
+            upload.requireFreeName(server);
+            journal.begin(object, item.sha256(), expectedUuid());
+            upload.create(context.part(VERIFIED, 1));
+        }
+        journal.end(object, item.sha256(), server);
     }
 
     @Override

@@ -89,8 +89,6 @@ public record BackupRestorePlan(
         for (var step : steps) {
             if (step.task() instanceof ArchiveTask task) {
                 all.add(task.item().label() + " " + task.item().sha256());
-            } else if (step.task() instanceof BucketSteps.Import task) {
-                all.add(task.item().label() + " " + task.item().sha256());
             }
         }
         return all;

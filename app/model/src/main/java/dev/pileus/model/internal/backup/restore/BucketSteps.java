@@ -1,12 +1,5 @@
 package dev.pileus.model.internal.backup.restore;
 
-import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.internal.exports.ArchiveTransfer;
-import dev.pileus.model.internal.readback.Postcondition;
-import dev.pileus.model.internal.readback.Expecting;
-import dev.pileus.model.internal.steps.StepContext;
-import dev.pileus.model.internal.steps.ContextTask;
-import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.exports.ImportPlan;
 import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.definitions.VolumeChange;
@@ -51,8 +44,18 @@ record BucketSteps(
     }
 
     private void addImport(BackupItem item, ImportTarget target, ApiObject object) {
+        var backup = fidelity.backup(item);
         var place = Phrase.verbatim(VolumeChange.place(target.pool(), target.member()));
-        var task = new Import(fidelity.backup(item), item, target, survey.journal());
+        var task =
+                new ArchiveTask(
+                        backup,
+                        item,
+                        new ArchiveImport.OfBucket(backup.file(item), target),
+                        List.of(),
+                        List.of(),
+                        survey.journal(),
+                        List.of(object.stored().exists()),
+                        List.of());
         draft.add(
                 Phase.BUCKETS,
                 new Step(
@@ -84,37 +87,5 @@ record BucketSteps(
         return survey.image().definitions().pool(target.pool()).stream()
                 .flatMap(pool -> pool.usedBy().stream())
                 .anyMatch(url -> RestoreNames.isAt(url, BackupItem.Kind.BUCKET, target));
-    }
-
-    /// Verifies the archive of a bucket, and imports it.
-    record Import(StoredBackup backup, BackupItem item, ImportTarget target, RestoreJournal journal)
-            implements ContextTask, Expecting {
-        @Override
-        public void run(StepContext context) {
-            var object = ApiObject.of(item.kind(), target);
-            ArchiveTask.verify(backup, item, context);
-            if (object.find(context.server()).isPresent()) {
-                throw new FailedException(Phrase.of("definitions.name.taken", target.name()));
-            }
-            journal.begin(object, item.sha256(), "");
-            ArchiveTransfer.onServer(() -> upload(context.part(ArchiveTask.VERIFIED, 1)));
-            journal.end(object, item.sha256(), context.server());
-        }
-
-        private void upload(StepContext context) {
-            var calls = context.server().volumes();
-            var accepted =
-                    ArchiveTransfer.send(
-                            context.stopped(),
-                            item.bytes(),
-                            ArchiveTransfer.progress(item.bytes(), 0, ArchiveImport.SENT, context),
-                            sent -> calls.importBucket(target.project(), target.pool(), target.member(), backup.file(item), target.name(), sent));
-            context.part(ArchiveImport.SENT, 1).finishWithProgress(accepted, ArchiveImport.TIMEOUT);
-        }
-
-        @Override
-        public List<Postcondition> postconditions() {
-            return List.of(ApiObject.of(item.kind(), target).stored().exists());
-        }
     }
 }

@@ -59,7 +59,7 @@ public record LiveExport(
         public Optional<LiveExport> read(Sources sources, ClusterImage image) {
             var source =
                     subject instanceof Entity.Volume(var pool, var project, var name, var member)
-                            ? new ExportSource(project, pool, member, name)
+                            ? ExportSource.volume(project, pool, member, name)
                             : ExportSource.instance(subject.project(), subject.name());
             var api = sources.connection().api();
             var survey = survey(api, source);
