@@ -58,7 +58,10 @@ final class BackupExtractCommand extends ConsoleCommand {
             description = "the custom volume")
     Optional<String> volume = Optional.empty();
 
-    @Option(names = "--bucket", paramLabel = "[POOL/]NAME[@MEMBER]", description = "the storage bucket, whose objects are its files")
+    @Option(
+            names = "--bucket",
+            paramLabel = "[POOL/]NAME[@MEMBER]",
+            description = "the storage bucket, whose objects are its files")
     Optional<String> bucket = Optional.empty();
 
     @Parameters(paramLabel = "PATH", description = "the file or folder in the container or volume")
@@ -87,7 +90,8 @@ final class BackupExtractCommand extends ConsoleCommand {
     @Override
     protected int run(Invocation invocation) throws InterruptedException {
         BackupRestoreCommand.require(
-                instance.isPresent() || volume.isPresent() || bucket.isPresent(), "extract.usage.subject");
+                instance.isPresent() || volume.isPresent() || bucket.isPresent(),
+                "extract.usage.subject");
         BackupRestoreCommand.require(list == output.isEmpty(), "extract.usage.action");
         BackupRestoreCommand.require(
                 !path.isEmpty() && !output.equals(Optional.of("")), "extract.usage.empty");

@@ -1,11 +1,11 @@
 package dev.pileus.command;
 
-import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.internal.backup.restore.BackupChoice;
 import dev.pileus.model.internal.backup.restore.RestoreMapping;
 import dev.pileus.model.internal.backup.restore.RestoreRequest;
 import dev.pileus.model.internal.backup.restore.RestoreSelection;
+import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.planning.Planner;
 import dev.pileus.model.text.Phrase;
 import java.util.HashMap;
@@ -51,7 +51,10 @@ final class BackupRestoreCommand extends ConsoleCommand {
             description = "only this custom volume")
     Optional<String> volume = Optional.empty();
 
-    @Option(names = "--bucket", paramLabel = "[POOL/]NAME[@MEMBER]", description = "only this storage bucket")
+    @Option(
+            names = "--bucket",
+            paramLabel = "[POOL/]NAME[@MEMBER]",
+            description = "only this storage bucket")
     Optional<String> bucket = Optional.empty();
 
     @Option(
@@ -140,27 +143,31 @@ final class BackupRestoreCommand extends ConsoleCommand {
         var selection = selection(project, instance, volume, bucket);
         require(name.filter(String::isBlank).isEmpty(), "restore.usage.empty");
         require(name.isEmpty() || selection.kind().isPresent(), "restore.usage.name");
-        require(
-                !settings || selection.equals(RestoreSelection.EVERYTHING),
-                "backupsettings.usage");
+        require(!settings || selection.equals(RestoreSelection.EVERYTHING), "backupsettings.usage");
         return selection;
     }
 
     /// Reads the options that name a project, an instance, a volume or a bucket.
     static RestoreSelection selection(
-            Optional<String> project, Optional<String> instance, Optional<String> volume, Optional<String> bucket) {
+            Optional<String> project,
+            Optional<String> instance,
+            Optional<String> volume,
+            Optional<String> bucket) {
         // An unset shell variable must not select everything.
         require(
                 Stream.of(project, instance, volume, bucket)
                         .flatMap(Optional::stream)
                         .noneMatch(String::isBlank),
                 "restore.usage.empty");
-        require(Stream.of(instance, volume, bucket).flatMap(Optional::stream).count() <= 1, "restore.usage.both");
+        require(
+                Stream.of(instance, volume, bucket).flatMap(Optional::stream).count() <= 1,
+                "restore.usage.both");
         var within = project.orElse("");
         var parts = VOLUME.matcher(volume.or(() -> bucket).orElse(""));
         if (parts.matches()) {
             return new RestoreSelection(
-Optional.of(bucket.isPresent() ? BackupItem.Kind.BUCKET : BackupItem.Kind.VOLUME),
+                    Optional.of(
+                            bucket.isPresent() ? BackupItem.Kind.BUCKET : BackupItem.Kind.VOLUME),
                     within,
                     Objects.toString(parts.group(1), ""),
                     parts.group(2),

@@ -43,9 +43,17 @@ class BackupBucketsIT {
                             "buckets/default/default/m2/photos.tar.gz");
             var from = "--from=" + backups.store();
             var cat = home.resolve("cat");
-            var extract = backups.pileus("backup", "extract", from, "--bucket=photos", "/2027/cat", "--output=" + cat);
+            var extract =
+                    backups.pileus(
+                            "backup",
+                            "extract",
+                            from,
+                            "--bucket=photos",
+                            "/2027/cat",
+                            "--output=" + cat);
             assertThat(cat).as(extract.toString()).hasContent("a cat");
-            assertThat(restore(backups, "--bucket=photos").toString()).contains("The name is taken");
+            assertThat(restore(backups, "--bucket=photos").toString())
+                    .contains("The name is taken");
             assertThat(restore(backups, "--bucket=photos", "--name=twin").toString())
                     .contains("has the access keys of the bucket photos");
             backups.client("storage volume delete default photos --target m2");
@@ -64,7 +72,8 @@ class BackupBucketsIT {
             var failed = backups.run();
             assertThat(backups.incomplete(failed))
                     .containsExactly("failed default/default/buckets/photos@m2");
-            assertThat(failed.out()).contains("bucket default/photos (pool default on m2)", "listener address");
+            assertThat(failed.out())
+                    .contains("bucket default/photos (pool default on m2)", "listener address");
 
             backups.client("storage set default user.pileus.backup.skip-bucket=true");
             assertThat(BackupFixture.omissions(backups.complete()))
@@ -106,6 +115,7 @@ class BackupBucketsIT {
                         "-H",
                         "x-amz-content-sha256: UNSIGNED-PAYLOAD",
                         "https://" + address + "/photos/2027/cat");
-        return Command.of(Stream.concat(curl.stream(), Stream.of(options)).toArray(String[]::new)).output();
+        return Command.of(Stream.concat(curl.stream(), Stream.of(options)).toArray(String[]::new))
+                .output();
     }
 }

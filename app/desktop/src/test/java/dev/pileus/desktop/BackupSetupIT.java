@@ -114,7 +114,7 @@ class BackupSetupIT {
             assertThat(job.systemJob("default").isEnabled()).hasValue(true);
             assertThat(job.journal().schedules())
                     .map(one -> one.setup().folder() + " " + one.setup().consistency().mode().id())
-                    .containsExactly(nas + " snapshot", offsite + " pause");
+                    .containsExactly(nas + " auto", offsite + " pause");
         }
     }
 }

@@ -36,7 +36,8 @@ public record SnapshotTime(ExportSource owner, String snapshot) implements Need<
 
     private static Optional<SnapshotTime> of(Entity.Volume volume, String snapshot) {
         var owner =
-                ExportSource.volume(volume.project(), volume.pool(), volume.location(), volume.name());
+                ExportSource.volume(
+                        volume.project(), volume.pool(), volume.location(), volume.name());
         return Optional.of(new SnapshotTime(owner, snapshot));
     }
 

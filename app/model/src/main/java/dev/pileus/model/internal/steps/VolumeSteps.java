@@ -113,7 +113,8 @@ public final class VolumeSteps {
 
         /// A server that stores no backups lacks the list.
         boolean hasBackups(ServerApi server) {
-            var source = ExportSource.volume(volume.project(), pool, volume.location(), volume.name());
+            var source =
+                    ExportSource.volume(volume.project(), pool, volume.location(), volume.name());
             var calls = server.collections().at(volume.location());
             return !Reads.ifFound(() ->
                             calls.list(source.path("backups"), volume.project(), JsonNode.class))

@@ -59,7 +59,8 @@ record Exportable(ExportSource source, boolean isIso, Map<String, IdMap> shifts)
     Exportable renamed(UnaryOperator<String> naming) {
         var name = naming.apply(source.name());
         return new Exportable(
-                new ExportSource(source.project(), source.pool(), source.member(), name, source.bucket()),
+                new ExportSource(
+                        source.project(), source.pool(), source.member(), name, source.bucket()),
                 isIso,
                 shifts);
     }

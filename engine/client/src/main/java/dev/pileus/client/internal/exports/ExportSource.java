@@ -10,7 +10,12 @@ import java.util.stream.Stream;
 ///
 /// @param pool empty for an instance
 /// @param member the member that stores a volume or bucket; otherwise empty
-public record ExportSource(String project, String pool, String member, String name, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean bucket) {
+public record ExportSource(
+        String project,
+        String pool,
+        String member,
+        String name,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean bucket) {
     public ExportSource {
         Stream.of(project, pool, member, name).forEach(Objects::requireNonNull);
     }
@@ -26,7 +31,9 @@ public record ExportSource(String project, String pool, String member, String na
     /// Returns the segments of a path below `/1.0`.
     public List<String> path(String... below) {
         if (bucket) {
-            return Stream.concat(Stream.of("storage-pools", pool, "buckets", name), Stream.of(below)).toList();
+            return Stream.concat(
+                            Stream.of("storage-pools", pool, "buckets", name), Stream.of(below))
+                    .toList();
         }
         var own =
                 pool.isEmpty()

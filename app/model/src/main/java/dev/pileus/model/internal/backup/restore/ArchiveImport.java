@@ -1,6 +1,5 @@
 package dev.pileus.model.internal.backup.restore;
 
-import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceUpdate;
@@ -10,6 +9,7 @@ import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.exports.ArchiveSource;
 import dev.pileus.model.internal.exports.ArchiveTransfer;
 import dev.pileus.model.internal.instances.copies.TwinDevices;
@@ -28,8 +28,8 @@ import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 
-/// Creates an instance, a custom volume or a bucket from an archive, on a chosen member and never in place of
-/// another.
+/// Creates an instance, a custom volume or a bucket from an archive, on a chosen member and never
+/// in place of another.
 public sealed interface ArchiveImport extends ContextTask {
     Duration TIMEOUT = Duration.ofHours(24);
 
@@ -160,7 +160,14 @@ public sealed interface ArchiveImport extends ContextTask {
             upload(
                     context,
                     file,
-                    sent -> calls.importBucket(target.project(), target.pool(), target.member(), file, target.name(), sent));
+                    sent ->
+                            calls.importBucket(
+                                    target.project(),
+                                    target.pool(),
+                                    target.member(),
+                                    file,
+                                    target.name(),
+                                    sent));
         }
     }
 

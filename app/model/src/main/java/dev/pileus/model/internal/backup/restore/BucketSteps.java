@@ -1,11 +1,11 @@
 package dev.pileus.model.internal.backup.restore;
 
-import dev.pileus.model.exports.ImportPlan;
-import dev.pileus.model.store.ClusterDefinitions;
-import dev.pileus.model.definitions.VolumeChange;
 import dev.pileus.model.change.StepPlan.Step;
+import dev.pileus.model.definitions.VolumeChange;
+import dev.pileus.model.exports.ImportPlan;
 import dev.pileus.model.internal.backup.restore.RestoreDraft.Phase;
 import dev.pileus.model.internal.backup.store.BackupItem;
+import dev.pileus.model.store.ClusterDefinitions;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Optional;

@@ -23,7 +23,8 @@ public final class RestoreNames {
         return name;
     }
 
-    /// Returns whether the item's project has an instance of that name, or a volume or bucket in its pool.
+    /// Returns whether the item's project has an instance of that name, or a volume or bucket in
+    /// its pool.
     public static boolean isTaken(String name, BackupItem item, ClusterImage image) {
         return switch (item.kind()) {
             case INSTANCE -> image.instance(new InstanceKey(item.project(), name)).isPresent();
@@ -34,10 +35,13 @@ public final class RestoreNames {
         };
     }
 
-    /// Returns whether an entry of a pool's `used_by` is that volume or bucket, in the item's project and on
-    /// its member.
+    /// Returns whether an entry of a pool's `used_by` is that volume or bucket, in the item's
+    /// project and on its member.
     static boolean isVolume(String url, String name, BackupItem item) {
-        return isAt(url, item.kind(), new ImportTarget(item.project(), name, item.pool(), item.member()));
+        return isAt(
+                url,
+                item.kind(),
+                new ImportTarget(item.project(), name, item.pool(), item.member()));
     }
 
     static boolean isAt(String url, BackupItem.Kind kind, ImportTarget place) {

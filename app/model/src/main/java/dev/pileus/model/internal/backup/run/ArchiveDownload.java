@@ -37,8 +37,8 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Exports one instance, volume or bucket into a draft. The archive is written, hashed and tested for its
-/// proper end in one pass. Thread-safe.
+/// Exports one instance, volume or bucket into a draft. The archive is written, hashed and tested
+/// for its proper end in one pass. Thread-safe.
 record ArchiveDownload(
         ServerApi api,
         BackupSurvey survey,
@@ -74,14 +74,15 @@ record ArchiveDownload(
             LongConsumer progress) {
         boolean rewrites = (marked && one.volume() == null) || !snapshot.isEmpty();
         var algorithms =
-                new ArrayDeque<>(unpacks(one) && !one.isBucket() ? PlainDownload.fastAlgorithms() : List.of("gzip"));
+                new ArrayDeque<>(
+                        unpacks(one) && !one.isBucket()
+                                ? PlainDownload.fastAlgorithms()
+                                : List.of("gzip"));
         for (int failures = 0; ; ) {
             var before = one.snapshots(api);
             rewrites |= before.stream().anyMatch(StagedExports::isTemporarySnapshot);
             var algorithm =
-                    rewrites || unpacks(one)
-                            ? algorithms.element()
-                            : format(one).algorithm();
+                    rewrites || unpacks(one) ? algorithms.element() : format(one).algorithm();
             try {
                 return new Attempt(this, one, snapshot, lost, rewrites, algorithm, before, progress)
                         .run();
@@ -114,7 +115,9 @@ record ArchiveDownload(
 
     /// Returns the format of the stored file.
     private ArchiveFormat format(BackupCandidate one) {
-        return one.isBucket() && !unpacks(one) ? Buckets.format(survey.server()) : one.format(settings);
+        return one.isBucket() && !unpacks(one)
+                ? Buckets.format(survey.server())
+                : one.format(settings);
     }
 
     private static boolean fallBack(Queue<String> algorithms) {
@@ -246,9 +249,7 @@ record ArchiveDownload(
 
         private boolean streams() {
             return owner.survey.streams(
-                    rewrites || owner.unpacks(one)
-                            ? ArchiveFormat.GZIP
-                            : owner.format(one));
+                    rewrites || owner.unpacks(one) ? ArchiveFormat.GZIP : owner.format(one));
         }
 
         private BrokenExport brokenOff(Phrase otherwise) {

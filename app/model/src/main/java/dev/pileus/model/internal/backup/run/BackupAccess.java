@@ -1,10 +1,10 @@
 package dev.pileus.model.internal.backup.run;
 
-import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.api.Project;
 import dev.pileus.api.Server;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupOmission.Reason;
 import dev.pileus.model.internal.server.InternalCapabilities;
 import dev.pileus.model.internal.state.IdentityView;

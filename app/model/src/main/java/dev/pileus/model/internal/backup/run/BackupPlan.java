@@ -149,7 +149,10 @@ public final class BackupPlan {
         var id = BackupNames.ID.format(preparedAt);
         var manifest =
                 new BackupManifest(
-                        BackupManifest.versionFor(settings().scope(), preview.capture().expected(), preview.survey().omissions()),
+                        BackupManifest.versionFor(
+                                settings().scope(),
+                                preview.capture().expected(),
+                                preview.survey().omissions()),
                         preparedAt,
                         preparedAt,
                         preview.survey().source(connection.connection().name()),

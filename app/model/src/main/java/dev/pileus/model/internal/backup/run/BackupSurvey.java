@@ -1,6 +1,5 @@
 package dev.pileus.model.internal.backup.run;
 
-import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Flags;
 import dev.pileus.api.Image;
@@ -12,6 +11,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.client.internal.exports.ExportSource;
 import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.internal.backup.store.ArchiveFormat;
+import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupManifest;
 import dev.pileus.model.internal.backup.store.BackupOmission;
 import dev.pileus.model.internal.backup.store.BackupOmission.Reason;
@@ -93,7 +93,7 @@ record BackupSurvey(
         var candidates = new ArrayList<BackupCandidate>();
         for (var one : selected) {
             Buckets.hindrance(one, server, inventory.pools())
-.or(() -> hindrance(one, server, reachable))
+                    .or(() -> hindrance(one, server, reachable))
                     .ifPresentOrElse(
                             reason -> reads.omit(reason, one.label(), ""),
                             () -> candidates.add(one));

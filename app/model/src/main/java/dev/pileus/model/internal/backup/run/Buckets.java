@@ -37,7 +37,8 @@ final class Buckets {
             try {
                 api.volumes()
                         .buckets(project, pool.name())
-                        .forEach(bucket -> found.add(BackupCandidate.of(project, pool.name(), bucket)));
+                        .forEach(bucket ->
+                                found.add(BackupCandidate.of(project, pool.name(), bucket)));
             } catch (ClientException failed) {
                 boolean unsupported = failed.isRefusal(HttpURLConnection.HTTP_BAD_REQUEST);
                 if (!unsupported && scope.includesProject(project)) {
@@ -70,7 +71,8 @@ final class Buckets {
                 : Optional.of(Reason.UNEXPORTABLE);
     }
 
-    /// Returns the format in which a server exports buckets. Incus ignores the request's compression.
+    /// Returns the format in which a server exports buckets. Incus ignores the request's
+    /// compression.
     ///
     /// @throws FailedException if a truncated archive of that format would not be recognized
     static ArchiveFormat format(Server server) {

@@ -59,7 +59,10 @@ final class CaptureSession implements AutoCloseable {
     /// @param members lets one group at a time keep copies on a member, so that its room is known
     /// @param services keeps the replicas of a service from being paused at once
     record Shared(
-            Interruptions interruptions, SnapshotCopies copies, CaptureTurns members, CaptureTurns services) {
+            Interruptions interruptions,
+            SnapshotCopies copies,
+            CaptureTurns members,
+            CaptureTurns services) {
         static Shared of(Interruptions interruptions, ArchiveDownload download, BackupRoom room) {
             var sizes = new DiskSizes(download.api(), download.survey().inventory());
             var copies = new SnapshotCopies(download.api(), sizes, room);

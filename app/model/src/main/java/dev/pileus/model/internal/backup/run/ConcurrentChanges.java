@@ -30,7 +30,10 @@ final class ConcurrentChanges {
     /// may lack entries.
     static List<BackupOmission> review(ServerApi api, BackupSurvey survey, SurveyReads reads) {
         var before = survey.inventory();
-        var after = reads.get("projects", () -> ScopeContents.read(api, survey.server(), before.scope(), reads));
+        var after =
+                reads.get(
+                        "projects",
+                        () -> ScopeContents.read(api, survey.server(), before.scope(), reads));
         var omissions =
                 Stream.concat(survey.omissions().stream(), reads.omissions().stream())
                         .distinct()
@@ -79,8 +82,8 @@ final class ConcurrentChanges {
     }
 
     /// An instance keeps its UUID when it is renamed or moved. A volume may keep nothing, so that
-    /// any new one could be it, as could one in a project that was not listed. A bucket can
-    /// be neither renamed nor moved.
+    /// any new one could be it, as could one in a project that was not listed. A bucket can be
+    /// neither renamed nor moved.
     private boolean isDeleted(BackupCandidate gone) {
         var others = remaining.stream().filter(one -> one.kind() == gone.kind());
         return switch (gone.kind()) {

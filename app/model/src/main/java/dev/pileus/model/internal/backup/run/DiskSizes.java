@@ -49,7 +49,9 @@ final class DiskSizes {
     /// That usage leaves out the blocks that a clone shares with its image, and counts once what
     /// the archive repeats for each snapshot.
     Optional<Estimate> estimate(BackupCandidate disk) {
-        return disk.isBucket() ? Optional.empty() : reported(disk).map(used -> withImage(disk, used));
+        return disk.isBucket()
+                ? Optional.empty()
+                : reported(disk).map(used -> withImage(disk, used));
     }
 
     private Estimate withImage(BackupCandidate disk, long used) {

@@ -1,10 +1,9 @@
 package dev.pileus.model.internal.backup.run;
 
-import dev.pileus.model.server.Capabilities;
-import dev.pileus.api.Server;
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Project;
+import dev.pileus.api.Server;
 import dev.pileus.api.StoragePool;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.client.ClientException;
@@ -13,6 +12,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.internal.calls.Reads;
 import dev.pileus.model.internal.state.Tags;
+import dev.pileus.model.server.Capabilities;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -67,7 +67,12 @@ record ScopeContents(
                 reads.list("instances", () -> instances(api, projects)).stream()
                         .filter(one -> !scratch.contains(one.project()))
                         .toList();
-        return new ScopeContents(scope, projects, pools, instances, Stream.concat(volumes.stream(), buckets.stream()).toList());
+        return new ScopeContents(
+                scope,
+                projects,
+                pools,
+                instances,
+                Stream.concat(volumes.stream(), buckets.stream()).toList());
     }
 
     /// Asks within a project that the client sees, since a request without one means the default.

@@ -32,7 +32,8 @@ record StagingSpace(long free, boolean inferred) {
                         .split("/", 2);
         if (volume.length == 2) {
             var path =
-                    ExportSource.volume(Project.DEFAULT, volume[0], member, volume[1]).path("state");
+                    ExportSource.volume(Project.DEFAULT, volume[0], member, volume[1])
+                            .path("state");
             return Reads.attempt(() ->
                             api.collections()
                                     .at(member)

@@ -115,7 +115,9 @@ public record BackupItem(
                                 Optional.ofNullable(volume).map(one -> DataIdentity.of(pool, one)))
                         .map(DataIdentity::origin);
         return new DataIdentity(
-                kind == Kind.INSTANCE ? DataIdentity.Kind.INSTANCE : DataIdentity.Kind.VOLUME, label(), origin.orElse(uuid));
+                kind == Kind.INSTANCE ? DataIdentity.Kind.INSTANCE : DataIdentity.Kind.VOLUME,
+                label(),
+                origin.orElse(uuid));
     }
 
     /// Returns `PROJECT/NAME` for an instance, `PROJECT/POOL/NAME@MEMBER` for a volume, and
@@ -133,7 +135,11 @@ public record BackupItem(
         return kind == Kind.INSTANCE
                 ? Phrase.verbatim(label(kind, project, pool, name, member))
                 : Phrase.of(
-                        kind == Kind.BUCKET ? "backup.bucket.title" : VOLUME_TITLE, project + "/" + name, pool, member.isEmpty() ? 0 : 1, member);
+                        kind == Kind.BUCKET ? "backup.bucket.title" : VOLUME_TITLE,
+                        project + "/" + name,
+                        pool,
+                        member.isEmpty() ? 0 : 1,
+                        member);
     }
 
     public static String label(Kind kind, String project, String pool, String name, String member) {

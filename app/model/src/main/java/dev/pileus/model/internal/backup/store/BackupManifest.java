@@ -58,7 +58,8 @@ public record BackupManifest(
             BackupScope scope, List<BackupItem> items, List<BackupOmission> omissions) {
         if (!Capture.faults(items).isEmpty()
                 || items.stream().anyMatch(item -> item.kind() == BackupItem.Kind.BUCKET)
-                || omissions.stream().anyMatch(one -> one.reason() == BackupOmission.Reason.UNEXPORTABLE)) {
+                || omissions.stream()
+                        .anyMatch(one -> one.reason() == BackupOmission.Reason.UNEXPORTABLE)) {
             return VERSION;
         }
         return scope.tags().isEmpty() ? 1 : 2;

@@ -38,7 +38,8 @@ public record Capture(
         SEPARATE,
         /// Read while running: the files may be of different moments.
         RUNNING,
-        /// A bucket, which has no snapshots. Each object is whole, and S3 promises a reader no more.
+        /// A bucket, which has no snapshots. Each object is whole, and S3 promises a reader no
+        /// more.
         OBJECTS;
 
         @JsonValue

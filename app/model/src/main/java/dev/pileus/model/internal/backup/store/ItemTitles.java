@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 /// Shows each volume's [BackupItem#label] in a remark as its [BackupItem#title]. Symbolic messages
 /// keep the labels, since saved plans are compared by them. Phrases of equal labels are equal.
 public record ItemTitles(List<String> labels, int most) implements Function<Messages, String> {
-    private static final Pattern VOLUME = Pattern.compile("([^/]+)/([^/]+)/(buckets/)?([^/]+?)(?:@([^/@]+))?");
+    private static final Pattern VOLUME =
+            Pattern.compile("([^/]+)/([^/]+)/(buckets/)?([^/]+?)(?:@([^/@]+))?");
 
     public ItemTitles {
         labels = List.copyOf(labels);
@@ -45,7 +46,6 @@ public record ItemTitles(List<String> labels, int most) implements Function<Mess
         }
         var member = Objects.requireNonNullElse(volume.group(5), "");
         var kind = volume.group(3) == null ? BackupItem.Kind.VOLUME : BackupItem.Kind.BUCKET;
-        return BackupItem.title(
-                kind, volume.group(1), volume.group(2), volume.group(4), member);
+        return BackupItem.title(kind, volume.group(1), volume.group(2), volume.group(4), member);
     }
 }

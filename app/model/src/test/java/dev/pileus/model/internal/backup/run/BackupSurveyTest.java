@@ -233,10 +233,14 @@ class BackupSurveyTest {
         settings(Map.of("core.https_address", ":8443"), "storage_buckets");
         lxd.answer(path, List.of(Map.of("name", "photos", "location", "none")));
         assertThat(survey().omissions())
-                .containsExactly(new BackupOmission(Reason.UNEXPORTABLE, "default/local/buckets/photos", ""));
+                .containsExactly(
+                        new BackupOmission(
+                                Reason.UNEXPORTABLE, "default/local/buckets/photos", ""));
         assertThat(Reason.UNEXPORTABLE.isFault()).isTrue();
 
-        lxd.answer(path, List.of(Map.of("name", "photos", "config", Map.of(Buckets.SKIP_KEY, "true"))));
+        lxd.answer(
+                path,
+                List.of(Map.of("name", "photos", "config", Map.of(Buckets.SKIP_KEY, "true"))));
         assertThat(reasons()).containsExactly(Reason.BUCKET);
 
         lxd.fail(path, 400, "Storage pool does not support buckets");
