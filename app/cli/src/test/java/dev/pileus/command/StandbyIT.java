@@ -134,8 +134,13 @@ class StandbyIT {
             copy(0, "--refresh", "--acknowledge");
 
             b.client("storage", "volume", "file", "push", file("mine"), "default", "data/own");
-            assertThat(copy(4, "--refresh")).contains("changed: default/data.");
+            assertThat(copy(4, "--refresh"))
+                    .contains("changed: default/data.", "and 1 volume will be lost");
             copy(0, "--refresh", "--acknowledge");
+            // Neither a schedule nor a namesake of the original hides the copy's own snapshot.
+            b.client("storage", "volume", "set", "default", "data", "snapshots.schedule=@yearly");
+            a.client("storage", "volume", "snapshot", "create", "default", "data", "own");
+            b.client("storage", "volume", "snapshot", "create", "default", "data", "snap0");
             b.client("storage", "volume", "snapshot", "create", "default", "data", "own");
             assertThat(copy(4, "--refresh")).contains("b:default/data may be deleted: own.");
             b.client("storage", "volume", "snapshot", "delete", "default", "data", "own");

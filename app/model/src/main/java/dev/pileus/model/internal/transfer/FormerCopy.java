@@ -4,6 +4,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.steps.StepContext;
+import dev.pileus.model.schedules.SnapshotSettings;
 import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import java.util.HashMap;
@@ -124,10 +125,18 @@ record FormerCopy(
                 CopyRecord.read(instance())
                         .map(found -> found.snapshots().get(volume.title()))
                         .orElse(List.of());
-        boolean scheduled = volume.volume().config().containsKey("snapshots.schedule");
         return volume.snapshots().stream()
-                .filter(name -> !scheduled && !arrived.contains(name))
+                .filter(name -> !arrived.contains(name) && !mayBeScheduled(volume, name))
                 .toList();
+    }
+
+    /// Goes by the text before the pattern's first placeholder, since no server records what has
+    /// taken a snapshot.
+    private static boolean mayBeScheduled(VolumeReading volume, String snapshot) {
+        var config = volume.volume().config();
+        var pattern = config.getOrDefault(SnapshotSettings.PATTERN, "snap%d");
+        return config.containsKey(SnapshotSettings.SCHEDULE)
+                && snapshot.startsWith(pattern.replaceFirst("[{%].*", ""));
     }
 
     /// Fails if the instance, or the users, backups or own snapshots of a volume have changed since

@@ -110,9 +110,19 @@ record OccupantChecks(TransferSurvey survey, TransferFindings found) {
 
     private void checkVolume(FormerCopy former, VolumeReading volume, VolumeReading original) {
         var title = survey.target().name() + ":" + volume.title();
-        found.add(Remark.caution("transfer.former.volume", title));
+        boolean used = former.knowledge() == FormerCopy.Knowledge.USED;
+        var replaced = Remark.caution("transfer.former.volume", title);
+        if (used || former.writtenDisks().contains(volume.title())) {
+            found.warn(Effect.overwritten(Affected.Type.VOLUME.named(title)), replaced);
+        } else {
+            found.add(replaced);
+        }
         var own = new ArrayList<>(former.ownSnapshots(volume));
-        own.removeAll(original.snapshots());
+        if (used) {
+            // An original has no record of the snapshots that it has sent. Elsewhere, an equal
+            // name such as snap0 proves nothing.
+            own.removeAll(original.snapshots());
+        }
         if (!own.isEmpty()) {
             found.deletes(Affected.Type.SNAPSHOT, title, own);
             found.losses()
