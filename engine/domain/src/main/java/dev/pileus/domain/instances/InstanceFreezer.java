@@ -17,7 +17,8 @@ import java.util.function.Supplier;
 
 /// Freezes this member's instances, so that a copy of their files or volumes holds one moment. A
 /// temporary marker volume tells [#recover] to resume an instance if the daemon dies meanwhile. An
-/// instance that a client has paused is left to that client. Thread-safe.
+/// instance that a client has paused is left to that client, and its resumption fails the reading.
+/// Thread-safe.
 ///
 /// A freeze does not take the instance's lock: its caller may hold the lock of a volume, which a
 /// start takes after that of the instance. Instead, power changes wait in [#awaitRelease].
@@ -59,7 +60,6 @@ public final class InstanceFreezer {
 
     private void readFrozen(Supplier<List<StoredInstance>> writers, Freezer.Reading reading)
             throws InterruptedException {
-        var paused = new HashSet<Long>();
         var releases = new ArrayDeque<Runnable>();
         // Holds the instances in the order of their IDs, so that two readings cannot deadlock.
         var ordered = writers.get().stream().sorted(Comparator.comparingLong(StoredInstance::id));
@@ -68,7 +68,6 @@ public final class InstanceFreezer {
                 acquire(writer);
                 var power = containers.power(writer.handle());
                 if (power == PowerState.FROZEN) {
-                    paused.add(writer.id());
                     release(writer);
                     continue;
                 }
@@ -81,9 +80,7 @@ public final class InstanceFreezer {
             }
             try (var watch = new Watch()) {
                 reading.run();
-                writers.get().stream()
-                        .filter(writer -> !paused.contains(writer.id()))
-                        .forEach(watch::requireStill);
+                writers.get().forEach(watch::requireStill);
             }
         } finally {
             runAll(releases);

@@ -82,6 +82,19 @@ class FrozenCopiesTest {
     }
 
     @Test
+    void failsAReadingIfAClientEndsItsPauseMeanwhile() {
+        var instance = server.instances.find("default", "c1");
+        assertThat(server.change(instance, "freeze", false)).isEmpty();
+        Freezer.Reading resumed =
+                () -> assertThat(server.change(instance, "unfreeze", false)).isEmpty();
+
+        assertThatThrownBy(() -> server.freezer.of(instance).whileFrozen(resumed))
+                .hasMessageContaining("has run while its files were read");
+
+        assertThat(server.containers.power("c1")).isEqualTo(PowerState.RUNNING);
+    }
+
+    @Test
     void failsAReadingOfIdleFilesIfTheirWriterHasRun() {
         var instance = server.instances.find("default", "c1");
         assertThat(server.change(instance, "freeze", false)).isEmpty();
