@@ -69,10 +69,34 @@ class ReadBackIT {
             assertThat(verdict(restored)).isEqualTo(Verdict.AS_PLANNED);
 
             var move = moveWithoutForecast(console, "m1", "m2");
-            var exited = console.result(move, new InitExits(cluster));
+            var exited =
+                    console.result(move, new FirstPause(() -> killInitAndAwaitCleanUp(cluster)));
             assertThat(verdict(exited)).isEqualTo(Verdict.DIFFERS);
             assertThat(LiveRequests.said(exited.outcome().remarks()))
                     .contains("web is stopped, though it should run.");
+        }
+    }
+
+    /// Does not wait for the clean-up, during which Incus still lists the container as running.
+    @Test
+    void reportsAnInitThatExitsAfterAnEvacuationOfSeveral() throws Exception {
+        try (var cluster = IncusCluster.start(ClusterOptions.size(2).inNamespaces());
+                var console = new LiveRequests(Peers.overSocket(cluster, "m1"))) {
+            for (var name : List.of("db", "web")) {
+                cluster.launch(name, "m1", "-c", "cluster.evacuate=migrate");
+            }
+            console.awaitImage(image ->
+                    image.instancesOn("m1").stream().filter(Instance::isRunning).count() == 2);
+
+            var result =
+                    console.result(
+                            evacuationWithoutForecast(console),
+                            new FirstPause(() -> killInit(cluster)));
+
+            assertThat(verdict(result)).isEqualTo(Verdict.DIFFERS);
+            assertThat(result.report().orElseThrow().problems())
+                    .singleElement()
+                    .satisfies(problem -> assertThat(problem.row()).contains(WEB));
         }
     }
 
@@ -141,13 +165,31 @@ class ReadBackIT {
         return report.orElseThrow().verdict();
     }
 
-    /// Ends the container's init in the read-back's first pause, after its start has succeeded.
-    private static final class InitExits implements Poller.Timer {
-        private final FakeTimer time = new FakeTimer();
-        private final RealCluster cluster;
+    private static void killInit(RealCluster cluster) {
+        var pid = cluster.client("list", "web", "-f", "csv", "-c", "p").strip();
+        var init = ProcessHandle.of(Long.parseLong(pid)).orElseThrow();
+        init.destroyForcibly();
+        await("the exit").atMost(Duration.ofMinutes(1)).until(() -> !init.isAlive());
+    }
 
-        InitExits(RealCluster cluster) {
-            this.cluster = cluster;
+    private static void killInitAndAwaitCleanUp(RealCluster cluster) {
+        killInit(cluster);
+        // Incus says Stopped, then Running while it cleans up, and then Stopped again.
+        await("the clean-up")
+                .atMost(Duration.ofMinutes(1))
+                .until(() ->
+                        cluster.client("config", "get", "web", Instance.LAST_POWER)
+                                .equals("STOPPED"));
+        cluster.awaitStopped("web");
+    }
+
+    /// Runs an action in the read-back's first pause, after the starts have succeeded.
+    private static final class FirstPause implements Poller.Timer {
+        private final FakeTimer time = new FakeTimer();
+        private final Runnable action;
+
+        FirstPause(Runnable action) {
+            this.action = action;
         }
 
         @Override
@@ -158,15 +200,7 @@ class ReadBackIT {
         @Override
         public boolean pause(Duration length) {
             if (time.now().isZero()) {
-                var pid = cluster.client("list", "web", "-f", "csv", "-c", "p").strip();
-                ProcessHandle.of(Long.parseLong(pid)).orElseThrow().destroyForcibly();
-                // Incus says Stopped, then Running while it cleans up, and then Stopped again.
-                await("the clean-up")
-                        .atMost(Duration.ofMinutes(1))
-                        .until(() ->
-                                cluster.client("config", "get", "web", Instance.LAST_POWER)
-                                        .equals("STOPPED"));
-                cluster.awaitStopped("web");
+                action.run();
             }
             return time.pause(length);
         }

@@ -1,4 +1,4 @@
-/// One mechanism for each job that all modules have. Not offered as API.
+/// One mechanism for each job that all modules have.
 @NullMarked
 package dev.pileus.base.internal;
 

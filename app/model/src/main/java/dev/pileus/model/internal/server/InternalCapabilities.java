@@ -4,8 +4,8 @@ import dev.pileus.api.Product;
 import dev.pileus.api.Server;
 import dev.pileus.api.TrustToken;
 
-/// Answers the questions about a server that are not offered as API. New questions go here instead
-/// of into `Capabilities`. The product decides only where no API extension does.
+/// Answers questions about how a server behaves. The product decides only where no API extension
+/// does.
 public record InternalCapabilities(Server server) {
     /// Returns whether a scriptlet can decide what each client sees.
     public boolean hasAuthorizationScriptlet() {

@@ -1,4 +1,4 @@
-/// The differences between servers that are not offered as API.
+/// The differences between servers.
 @NullMarked
 package dev.pileus.model.internal.server;
 
