@@ -193,11 +193,11 @@ public final class BackupChoice {
                 .toList();
     }
 
-    /// Returns those of the [#testCautions] that are known failures; blocks.
+    /// Returns those of the [#testCautions] that are conclusive failures; blocks.
     List<Remark> failures(List<BackupItem> items) {
         var known = worth.apply(backup().store());
         return byBackup(items)
-                .flatMap(alike -> known.failures(backupOf(alike.getFirst()), alike).stream())
+                .flatMap(alike -> known.conclusiveFailures(backupOf(alike.getFirst()), alike).stream())
                 .toList();
     }
 
