@@ -305,6 +305,9 @@ final class ArchiveSteps {
         if (!item.capture().isOneMoment()) {
             details.add(item.capture().words());
         }
+        if (item.capture().fault().isPresent()) {
+            draft.confirm("restore.confirm.live");
+        }
         fidelity.add(item, target);
         if (fidelity.movesContainers()) {
             draft.confirm("restore.confirm.moved");

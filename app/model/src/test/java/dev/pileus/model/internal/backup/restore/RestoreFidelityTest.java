@@ -92,7 +92,8 @@ class RestoreFidelityTest {
             var fidelity = new RestoreFidelity(choice, image(), _ -> MemberUpload.DIRECT);
             choice.items().forEach(fidelity::addRestored);
 
-            assertThat(choice.refusals(choice.items())).hasSize(id.equals(bad.id()) ? 0 : 2);
+            // No backup of db has ever run, so its failure may not be that of the archive.
+            assertThat(choice.refusals(choice.items())).hasSize(id.equals(bad.id()) ? 0 : 1);
 
             assertThat(fidelity.findings().cautions())
                     .map(caution -> ArchiveFixture.ENGLISH.text(caution.sentences()))
@@ -109,6 +110,10 @@ class RestoreFidelityTest {
                                                     "did not run",
                                                     "No other backup"));
         }
+
+        scenario.test(good, "db", ProofResult.Verdict.STARTED);
+        var newest = BackupChoice.of(new BackupLocation(folder, "", ""), folder, selection, InstantSource.system());
+        assertThat(newest.refusals(newest.items())).hasSize(2);
     }
 
     @Test
@@ -117,8 +122,17 @@ class RestoreFidelityTest {
 
         assertThat(cautions(plan()))
                 .containsPattern("(?i)read while running.*default/db")
-                .contains("consistency=pause");
+                .contains("consistency auto");
         assertThat(plan().findings().cautions()).asString().doesNotContain("default/web");
+    }
+
+    @Test
+    void asksBeforeItRestoresAnArchiveWhosePauseHasFailed() {
+        backup.add(Guest.running("db").on("m1"));
+        assertThat(plan().acknowledgement()).isEmpty();
+
+        backup.withFailedPause();
+        assertThat(plan().acknowledgement()).isPresent();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.pileus.model.internal.backup.restore;
 
+import dev.pileus.model.internal.backup.store.CaptureFault;
+import dev.pileus.model.internal.backup.store.Capture;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
 import dev.pileus.api.Network;
@@ -92,6 +94,13 @@ public final class SampleBackup {
                         one.isUp(),
                         one,
                         null));
+        return this;
+    }
+
+    /// Marks the last archive as read while running, after its pause has timed out.
+    SampleBackup withFailedPause() {
+        var fault = Optional.of(CaptureFault.of(CaptureFault.Cause.TIMED_OUT));
+        items.add(items.removeLast().read(new Capture(Capture.Method.RUNNING, 0, false, fault), 0));
         return this;
     }
 
