@@ -10,6 +10,7 @@ journal=/mnt/volume/journal
 # After `split`, the database's journal is a file of the volume, mounted beside the database. SQLite must not delete it.
 # A copy or a restart lacks the mount, and gets the journal moved there.
 mode=
+# shellcheck disable=SC3013 # busybox has -ef
 if [ $journal -ef $data/app.db-journal ]; then
     mode='PRAGMA journal_mode=TRUNCATE;'
 elif [ -e $journal ]; then

@@ -197,7 +197,8 @@ public final class BackupChoice {
     List<Remark> failures(List<BackupItem> items) {
         var known = worth.apply(backup().store());
         return byBackup(items)
-                .flatMap(alike -> known.conclusiveFailures(backupOf(alike.getFirst()), alike).stream())
+                .flatMap(alike ->
+                        known.conclusiveFailures(backupOf(alike.getFirst()), alike).stream())
                 .toList();
     }
 

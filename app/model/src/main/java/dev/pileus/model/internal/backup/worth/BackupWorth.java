@@ -30,7 +30,8 @@ public final class BackupWorth {
     public static final BackupWorth UNTESTED = new BackupWorth(List.of(), Optional.empty());
 
     private static final int NAMED = 5;
-    private static final Set<Verdict> INCONCLUSIVE = Set.of(Verdict.NOT_RUNNING, Verdict.CHECK_UNFINISHED);
+    private static final Set<Verdict> INCONCLUSIVE =
+            Set.of(Verdict.NOT_RUNNING, Verdict.CHECK_UNFINISHED);
 
     private final List<ProofResult> results;
     private final Optional<Phrase> unread;
@@ -167,34 +168,36 @@ public final class BackupWorth {
     /// the newest backup in which they have passed. Reads the store if there is a failure.
     public List<Remark> failures(StoredBackup backup, List<BackupItem> items) {
         var failed = failed(backup, items);
-        return failed.isEmpty() ? List.of() : describe(backup, failed, newestProven(backup.store()));
+        return failed.isEmpty()
+                ? List.of()
+                : describe(backup, failed, newestProven(backup.store()));
     }
 
-    /// Returns those of the [#failures] that point to the archive. An instance that has never run in a test, or whose check has never ended, may only need its network or an agent.
+    /// Returns those of the [#failures] that point to the archive. An instance that has never run
+    /// in a test, or whose check has never ended, may only need its network or an agent.
     public List<Remark> conclusiveFailures(StoredBackup backup, List<BackupItem> items) {
         var failed = new ArrayList<>(failed(backup, items));
         if (failed.isEmpty()) {
             return List.of();
         }
         var proven = newestProven(backup.store());
-        failed.removeIf(item -> !proven.containsKey(item.identity())
-                && verdict(backup, item).filter(INCONCLUSIVE::contains).isPresent());
+        failed.removeIf(item ->
+                !proven.containsKey(item.identity())
+                        && verdict(backup, item).filter(INCONCLUSIVE::contains).isPresent());
         return describe(backup, failed, proven);
     }
 
     /// Returns the instances whose failed test concerns one of the archives.
     private List<BackupItem> failed(StoredBackup backup, List<BackupItem> items) {
         return backup.items().stream()
-                        .filter(tested ->
-                                verdict(backup, tested)
-                                        .filter(verdict -> !verdict.hasWorked())
-                                        .isPresent())
-                        .filter(tested ->
-                                items.stream().anyMatch(item -> concerns(backup, tested, item)))
-                        .toList();
+                .filter(tested ->
+                        verdict(backup, tested).filter(verdict -> !verdict.hasWorked()).isPresent())
+                .filter(tested -> items.stream().anyMatch(item -> concerns(backup, tested, item)))
+                .toList();
     }
 
-    private List<Remark> describe(StoredBackup backup, List<BackupItem> failed, Map<DataIdentity, Phrase> proven) {
+    private List<Remark> describe(
+            StoredBackup backup, List<BackupItem> failed, Map<DataIdentity, Phrase> proven) {
         var cautions = new ArrayList<Remark>();
         var labelsByAdvice = new LinkedHashMap<Phrase, List<String>>();
         for (var item : failed) {

@@ -112,7 +112,12 @@ class RestoreFidelityTest {
         }
 
         scenario.test(good, "db", ProofResult.Verdict.STARTED);
-        var newest = BackupChoice.of(new BackupLocation(folder, "", ""), folder, selection, InstantSource.system());
+        var newest =
+                BackupChoice.of(
+                        new BackupLocation(folder, "", ""),
+                        folder,
+                        selection,
+                        InstantSource.system());
         assertThat(newest.refusals(newest.items())).hasSize(2);
     }
 

@@ -1,7 +1,5 @@
 package dev.pileus.model.internal.backup.restore;
 
-import dev.pileus.model.internal.backup.store.CaptureFault;
-import dev.pileus.model.internal.backup.store.Capture;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
 import dev.pileus.api.Network;
@@ -17,6 +15,8 @@ import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupManifest;
 import dev.pileus.model.internal.backup.store.BackupOmission;
 import dev.pileus.model.internal.backup.store.BackupScope;
+import dev.pileus.model.internal.backup.store.Capture;
+import dev.pileus.model.internal.backup.store.CaptureFault;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.backup.worth.BackupWorth;
 import dev.pileus.model.plan.Guest;
