@@ -15,6 +15,7 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.internal.calls.Reads;
 import dev.pileus.model.internal.join.data.DataItem;
 import dev.pileus.model.internal.join.data.DataReturn.Origin;
+import dev.pileus.model.internal.join.server.OwnKeys;
 import dev.pileus.model.internal.join.server.OwnKeys.Owner;
 import dev.pileus.model.internal.join.server.RecoveryScan;
 import dev.pileus.model.internal.readback.ResultFinding;
@@ -78,7 +79,7 @@ public record PoolAdoption(JoinRun run, List<NewStoragePool> created) implements
         boolean isUpstream =
                 new InternalCapabilities(run.cluster().server()).hasUpstreamPoolTables();
         if (isUpstream) {
-            run.intent().adopted().forEach(new PoolRegistration(server)::register);
+            run.intent().adopted().forEach(pool -> register(server, pool));
         }
         // A scan names the profiles and networks of a project only once that exists.
         boolean needsCluster = attachesOtherVolumes();
@@ -98,6 +99,24 @@ public record PoolAdoption(JoinRun run, List<NewStoragePool> created) implements
                     .ifPresent(profile -> copy(server, profile));
         }
         return true;
+    }
+
+    /// Finds the source of a pool in the state directory, whose path only a shell tells. The server
+    /// fills it in for an empty pool, and a pool with data is where the old member had it.
+    private void register(ServerApi server, NewStoragePool pool) {
+        var registration = new PoolRegistration(server);
+        if (pool.config().containsKey(OwnKeys.SOURCE)) {
+            registration.register(pool);
+        } else if (run.intent().from(Origin.DISK).stream()
+                .noneMatch(item -> item.pool().equals(pool.name()))) {
+            RecoveryScan.importAll(server, List.of(pool));
+            registration.guard(pool.name());
+        } else {
+            var config = new HashMap<>(run.intent().records().keys().of(Owner.POOL, pool.name()));
+            config.putAll(pool.config());
+            registration.register(
+                    new NewStoragePool(pool.name(), pool.driver(), pool.description(), config));
+        }
     }
 
     /// Fails if the disks hold other names than planned. The plan has taken those of an earlier
