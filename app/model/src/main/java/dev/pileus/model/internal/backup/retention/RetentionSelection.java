@@ -3,7 +3,6 @@ package dev.pileus.model.internal.backup.retention;
 import dev.pileus.model.internal.backup.retention.Survivors.Copy;
 import dev.pileus.model.internal.backup.store.BackupItem;
 import dev.pileus.model.internal.backup.store.BackupManifest;
-import dev.pileus.model.internal.backup.store.CaptureFault;
 import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.model.internal.backup.worth.BackupWorth;
 import dev.pileus.model.text.Phrase;
@@ -115,7 +114,7 @@ final class RetentionSelection {
     }
 
     /// Lets a backup be displaced only by those that are as good. One that lacks nothing but has a
-    /// [CaptureFault] thus displaces all but the complete ones of one moment, so that an instance
+    /// `CaptureFault` thus displaces all but the complete ones of one moment, so that an instance
     /// that is too large to pause does not keep a second series for ever.
     private void applyPolicy(List<StoredBackup> series) {
         var amongComplete = select(series.stream().filter(StoredBackup::isComplete));
