@@ -11,7 +11,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Objects;
 
-/// A mounted folder that ignores modes, as CIFS and exFAT do: everybody can read its files. Skips
+/// A mounted folder that ignores modes, as CIFS and exFAT do: its files are world-readable. Skips
 /// the test without root, Python and libfuse 2.
 public final class OpenShare implements AutoCloseable {
     private static final String PYTHON = "/usr/bin/python3";

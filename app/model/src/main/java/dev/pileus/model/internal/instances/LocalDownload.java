@@ -102,7 +102,7 @@ public abstract class LocalDownload {
         }
     }
 
-    /// Prepares the empty draft of a file or folder whose original not everybody may read.
+    /// Prepares the empty draft of a file or folder whose original is not world-readable.
     ///
     /// @throws PrivateFiles.ExposedException if the copy would be open to other users
     protected static void protect(int mode, Path draft) throws IOException {
