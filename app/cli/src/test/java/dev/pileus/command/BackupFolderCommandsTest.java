@@ -117,7 +117,7 @@ class BackupFolderCommandsTest {
 
     @Test
     void refusesANewerFormat() throws IOException {
-        editManifest("\"version\" : 1", "\"version\" : 3");
+        editManifest("\"version\" : 1", "\"version\" : 4");
 
         assertFails("needs a newer Pileus");
     }

@@ -27,6 +27,9 @@ class PlanResultsTest {
                     entry("AddressChange$Check", READS),
                     entry("AddressChange$OnEach", REPAIRS),
                     entry(
+                            "ArchiveImport$OfBucket",
+                            "runs only within a task that states the result"),
+                    entry(
                             "ArchiveImport$OfInstance",
                             "runs only within a task that states the result"),
                     entry(
