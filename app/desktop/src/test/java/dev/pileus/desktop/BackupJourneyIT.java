@@ -160,23 +160,21 @@ class BackupJourneyIT {
         inspect(window, "prune");
         var before = new BackupFolder(folder).list();
         assertThat(before).hasSize(4);
-        runPlan(window, "Deleted 1 backup, and kept 3.");
+        runPlan(window, "Deleted 2 backups, and kept 2.");
         assertRetained(before);
     }
 
-    /// Each scope keeps its newest backup. The first backup is thinned to its copy of `web`, the
-    /// only one that shows one moment: the later ones were read while it ran.
+    /// Each scope keeps its newest backup. The running `web` was paused for it, so no older copy has to stay.
     private void assertRetained(List<StoredBackup> before) {
         var kept = new BackupFolder(folder).list();
         assertThat(kept)
                 .extracting(StoredBackup::id, StoredBackup::state)
                 .containsExactly(
                         tuple(before.getFirst().id(), StoredBackup.State.COMPLETE),
-                        tuple(before.get(2).id(), StoredBackup.State.COMPLETE),
-                        tuple(before.getLast().id(), StoredBackup.State.THINNED));
-        assertThat(kept.getLast().items())
+                        tuple(before.get(2).id(), StoredBackup.State.COMPLETE));
+        assertThat(kept.getFirst().items())
                 .extracting(BackupItem::name, item -> item.capture().method())
-                .containsExactly(tuple("web", Capture.Method.STOPPED));
+                .contains(tuple("web", Capture.Method.PAUSED));
     }
 
     private static void plansAVolumeAndAProject(LiveConsole window) {
