@@ -164,7 +164,8 @@ class BackupJourneyIT {
         assertRetained(before);
     }
 
-    /// Each scope keeps its newest backup. The running `web` was paused for it, so no older copy has to stay.
+    /// Each scope keeps its newest backup. The running `web` was paused for it, so no older copy
+    /// has to stay.
     private void assertRetained(List<StoredBackup> before) {
         var kept = new BackupFolder(folder).list();
         assertThat(kept)

@@ -39,7 +39,7 @@ record SampleBackups(Path folder) {
                                 "Its member is offline.")));
         Files.delete(write(3, 12, List.of()));
         Files.writeString(
-                write(2, 1, List.of()).resolveSibling(BackupManifest.FILE), "{\"version\": 3}");
+                write(2, 1, List.of()).resolveSibling(BackupManifest.FILE), "{\"version\": 4}");
         Files.createDirectory(folder.resolve("20261101T020000Z.partial"));
     }
 

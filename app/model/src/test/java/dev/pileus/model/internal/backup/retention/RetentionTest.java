@@ -125,7 +125,7 @@ class RetentionTest {
                 folder.resolve(outside.id() + ".deleted"), Path.of(outside.location()));
         Files.writeString(
                 Path.of(write(folder, 4, "web").location()).resolve("manifest.json"),
-                "{\"version\":3}");
+                "{\"version\":4}");
         Files.writeString(
                 Path.of(write(folder, 5, "web").location()).resolve("manifest.json"), "{");
 
