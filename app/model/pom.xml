@@ -93,12 +93,12 @@
               <skip>false</skip>
               <outputDirectory>${project.build.directory}</outputDirectory>
               <includes>
-                <include>dev/pileus/model/cloud/Fake*</include>
-                <include>dev/pileus/model/internal/backup/files/ArchivedTree*</include>
-                <include>dev/pileus/model/internal/diagnosis/report/PlantedSecrets*</include>
-                <include>dev/pileus/model/plan/Guest*</include>
-                <include>dev/pileus/model/plan/Scene*</include>
-                <include>dev/pileus/model/plan/Software*</include>
+                <include>dev/pileus/model/join/cloud/Fake*</include>
+                <include>dev/pileus/model/backup/files/ArchivedTree*</include>
+                <include>dev/pileus/model/repair/report/PlantedSecrets*</include>
+                <include>dev/pileus/model/forecast/Guest*</include>
+                <include>dev/pileus/model/forecast/Scene*</include>
+                <include>dev/pileus/model/forecast/Software*</include>
               </includes>
             </configuration>
           </execution>

@@ -2,8 +2,8 @@ package dev.pileus.command;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.pileus.model.rolling.HostAccess;
-import dev.pileus.model.rolling.HostAccess.Host;
+import dev.pileus.model.hosts.HostAccess;
+import dev.pileus.model.hosts.HostAccess.Host;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,15 +1,15 @@
 package dev.pileus.command;
 
+import dev.pileus.model.backup.job.BackupJob;
+import dev.pileus.model.backup.job.BackupRequest;
+import dev.pileus.model.backup.job.RunRecorder;
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.internal.backup.job.BackupJob;
-import dev.pileus.model.internal.backup.job.BackupRequest;
-import dev.pileus.model.internal.backup.job.RunRecorder;
-import dev.pileus.model.internal.planning.PlanFacts;
-import dev.pileus.model.internal.planning.Planner;
-import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.change.Planner;
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.text.Tone;
 import java.util.function.ToIntFunction;
 

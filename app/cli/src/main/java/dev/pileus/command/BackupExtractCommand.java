@@ -2,15 +2,15 @@ package dev.pileus.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.pileus.base.internal.DurableFiles;
-import dev.pileus.base.internal.FileNames;
-import dev.pileus.model.internal.backup.files.ArchivedFile;
-import dev.pileus.model.internal.backup.files.FileIndex;
-import dev.pileus.model.internal.backup.files.ItemArchive;
-import dev.pileus.model.internal.backup.files.LocalExtraction;
-import dev.pileus.model.internal.backup.restore.BackupChoice;
-import dev.pileus.model.internal.exports.ArchiveTransfer;
-import dev.pileus.model.internal.instances.LocalDownload;
+import dev.pileus.base.DurableFiles;
+import dev.pileus.base.FileNames;
+import dev.pileus.model.archives.ArchiveTransfer;
+import dev.pileus.model.backup.files.ArchivedFile;
+import dev.pileus.model.backup.files.FileIndex;
+import dev.pileus.model.backup.files.ItemArchive;
+import dev.pileus.model.backup.files.LocalExtraction;
+import dev.pileus.model.backup.restore.BackupChoice;
+import dev.pileus.model.instances.files.LocalDownload;
 import dev.pileus.model.text.Phrase;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;

@@ -1,7 +1,7 @@
 package dev.pileus.command;
 
-import dev.pileus.model.internal.backup.job.Repositories;
-import dev.pileus.model.internal.backup.restic.ResticLocation;
+import dev.pileus.model.backup.job.Repositories;
+import dev.pileus.model.backup.restic.ResticLocation;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Optional;

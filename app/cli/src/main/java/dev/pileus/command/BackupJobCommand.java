@@ -1,11 +1,11 @@
 package dev.pileus.command;
 
-import dev.pileus.base.internal.Deadline;
-import dev.pileus.base.internal.Retry;
-import dev.pileus.model.internal.backup.job.BackupJournals;
-import dev.pileus.model.internal.backup.job.BackupSetup;
-import dev.pileus.model.internal.backup.job.SavedSchedule;
-import dev.pileus.model.internal.backup.job.ScheduleTurn;
+import dev.pileus.base.Deadline;
+import dev.pileus.base.Retry;
+import dev.pileus.model.backup.job.BackupJournals;
+import dev.pileus.model.backup.job.BackupSetup;
+import dev.pileus.model.backup.job.SavedSchedule;
+import dev.pileus.model.backup.job.ScheduleTurn;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import picocli.CommandLine.Command;

@@ -1,10 +1,10 @@
 package dev.pileus.command;
 
 import dev.pileus.api.Json;
-import dev.pileus.model.internal.backup.store.BackupItem;
-import dev.pileus.model.internal.backup.store.Capture;
-import dev.pileus.model.internal.backup.store.StoredBackup;
-import dev.pileus.model.internal.backup.worth.BackupWorth;
+import dev.pileus.model.backup.store.BackupItem;
+import dev.pileus.model.backup.store.Capture;
+import dev.pileus.model.backup.store.StoredBackup;
+import dev.pileus.model.backup.worth.BackupWorth;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.pileus.command;
 
+import dev.pileus.model.backup.location.BackupStores;
+import dev.pileus.model.backup.restore.BackupLocation;
+import dev.pileus.model.backup.store.BackupFolder;
+import dev.pileus.model.backup.store.BackupManifest;
+import dev.pileus.model.backup.store.BackupStore;
+import dev.pileus.model.backup.store.StoreException;
 import dev.pileus.model.change.ErrorTexts;
-import dev.pileus.model.internal.backup.location.BackupStores;
-import dev.pileus.model.internal.backup.restore.BackupLocation;
-import dev.pileus.model.internal.backup.store.BackupFolder;
-import dev.pileus.model.internal.backup.store.BackupManifest;
-import dev.pileus.model.internal.backup.store.BackupStore;
-import dev.pileus.model.internal.backup.store.StoreException;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;

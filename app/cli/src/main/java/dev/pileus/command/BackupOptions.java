@@ -1,11 +1,11 @@
 package dev.pileus.command;
 
+import dev.pileus.model.backup.restic.ResticLocation;
+import dev.pileus.model.backup.run.BackupSettings;
+import dev.pileus.model.backup.run.Consistency;
+import dev.pileus.model.backup.store.BackupScope;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.internal.backup.restic.ResticLocation;
-import dev.pileus.model.internal.backup.run.BackupSettings;
-import dev.pileus.model.internal.backup.run.Consistency;
-import dev.pileus.model.internal.backup.store.BackupScope;
-import dev.pileus.model.internal.state.Tags;
+import dev.pileus.model.cluster.state.Tags;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;

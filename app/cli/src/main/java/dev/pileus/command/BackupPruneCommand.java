@@ -1,15 +1,15 @@
 package dev.pileus.command;
 
+import dev.pileus.model.backup.job.BackupJournals;
+import dev.pileus.model.backup.job.BackupOwners;
+import dev.pileus.model.backup.job.PruneRequest;
+import dev.pileus.model.backup.retention.Retention;
+import dev.pileus.model.backup.retention.RetentionDecision;
+import dev.pileus.model.backup.store.StoredBackup;
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.PlanRunner;
-import dev.pileus.model.internal.backup.job.BackupJournals;
-import dev.pileus.model.internal.backup.job.BackupOwners;
-import dev.pileus.model.internal.backup.job.PruneRequest;
-import dev.pileus.model.internal.backup.retention.Retention;
-import dev.pileus.model.internal.backup.retention.RetentionDecision;
-import dev.pileus.model.internal.backup.store.StoredBackup;
-import dev.pileus.model.internal.connections.DefaultClusterName;
-import dev.pileus.model.internal.planning.Planner;
+import dev.pileus.model.change.Planner;
+import dev.pileus.model.connections.DefaultClusterName;
 import dev.pileus.model.text.Phrase;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,12 +1,12 @@
 package dev.pileus.command;
 
+import dev.pileus.model.backup.restore.BackupChoice;
+import dev.pileus.model.backup.restore.RestoreMapping;
+import dev.pileus.model.backup.restore.RestoreRequest;
+import dev.pileus.model.backup.restore.RestoreSelection;
+import dev.pileus.model.backup.store.BackupItem;
 import dev.pileus.model.change.PlanRunner;
-import dev.pileus.model.internal.backup.restore.BackupChoice;
-import dev.pileus.model.internal.backup.restore.RestoreMapping;
-import dev.pileus.model.internal.backup.restore.RestoreRequest;
-import dev.pileus.model.internal.backup.restore.RestoreSelection;
-import dev.pileus.model.internal.backup.store.BackupItem;
-import dev.pileus.model.internal.planning.Planner;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.text.Phrase;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.pileus.command;
 
-import dev.pileus.model.internal.backup.job.BackupJournals;
-import dev.pileus.model.internal.backup.job.BackupRequest;
-import dev.pileus.model.internal.backup.run.BackupSettings;
+import dev.pileus.model.backup.job.BackupJournals;
+import dev.pileus.model.backup.job.BackupRequest;
+import dev.pileus.model.backup.run.BackupSettings;
 import dev.pileus.model.text.Phrase;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,11 +1,11 @@
 package dev.pileus.command;
 
-import dev.pileus.model.internal.backup.job.BackupJob;
-import dev.pileus.model.internal.backup.job.BackupSchedule;
-import dev.pileus.model.internal.backup.job.BackupSetup;
-import dev.pileus.model.internal.backup.run.BackupSettings;
-import dev.pileus.model.internal.backup.run.Consistency;
-import dev.pileus.model.internal.backup.store.BackupScope;
+import dev.pileus.model.backup.job.BackupJob;
+import dev.pileus.model.backup.job.BackupSchedule;
+import dev.pileus.model.backup.job.BackupSetup;
+import dev.pileus.model.backup.run.BackupSettings;
+import dev.pileus.model.backup.run.Consistency;
+import dev.pileus.model.backup.store.BackupScope;
 import dev.pileus.model.text.Phrase;
 import java.time.DayOfWeek;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.pileus.command;
 
+import dev.pileus.model.backup.proof.BackupProof;
+import dev.pileus.model.backup.proof.ProofRequest;
+import dev.pileus.model.backup.restore.BackupChoice;
+import dev.pileus.model.backup.restore.RestoreSelection;
+import dev.pileus.model.backup.store.BackupScope;
 import dev.pileus.model.change.Consent;
-import dev.pileus.model.internal.backup.proof.BackupProof;
-import dev.pileus.model.internal.backup.proof.ProofRequest;
-import dev.pileus.model.internal.backup.restore.BackupChoice;
-import dev.pileus.model.internal.backup.restore.RestoreSelection;
-import dev.pileus.model.internal.backup.store.BackupScope;
-import dev.pileus.model.internal.planning.Planner;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.pileus.command;
 
-import dev.pileus.model.internal.backup.store.BackupManifest;
-import dev.pileus.model.internal.backup.store.BackupVerifier;
-import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.backup.store.BackupManifest;
+import dev.pileus.model.backup.store.BackupVerifier;
+import dev.pileus.model.backup.store.StoredBackup;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.pileus.command;
 
 import dev.pileus.model.connections.CommandLineLogin;
-import dev.pileus.model.internal.fleet.ClusterCheck;
-import dev.pileus.model.internal.fleet.Fleet;
-import dev.pileus.model.internal.text.SubstitutingWriter;
+import dev.pileus.model.fleet.ClusterCheck;
+import dev.pileus.model.fleet.Fleet;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.SubstitutingWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

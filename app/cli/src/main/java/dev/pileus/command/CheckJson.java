@@ -1,7 +1,7 @@
 package dev.pileus.command;
 
 import dev.pileus.api.Json;
-import dev.pileus.model.health.internal.Assessment;
+import dev.pileus.model.health.Assessment;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package dev.pileus.command;
 
+import dev.pileus.model.health.CheckFinding;
+import dev.pileus.model.health.CheckId;
 import dev.pileus.model.health.Severity;
-import dev.pileus.model.health.internal.CheckFinding;
-import dev.pileus.model.health.internal.CheckId;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.time.ZoneOffset;

@@ -1,8 +1,8 @@
 package dev.pileus.command;
 
+import dev.pileus.model.fleet.ClusterCheck;
+import dev.pileus.model.health.Assessment;
 import dev.pileus.model.health.HealthChecks;
-import dev.pileus.model.health.internal.Assessment;
-import dev.pileus.model.internal.fleet.ClusterCheck;
 import dev.pileus.model.text.Phrase;
 import java.time.Instant;
 

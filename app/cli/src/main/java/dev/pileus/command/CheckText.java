@@ -1,8 +1,8 @@
 package dev.pileus.command;
 
-import dev.pileus.model.health.internal.Assessment;
-import dev.pileus.model.health.internal.CheckId;
-import dev.pileus.model.internal.fleet.FleetColumn;
+import dev.pileus.model.fleet.FleetColumn;
+import dev.pileus.model.health.Assessment;
+import dev.pileus.model.health.CheckId;
 import dev.pileus.model.text.Messages;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -3,14 +3,14 @@ package dev.pileus.command;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.pileus.base.internal.TerminalText;
+import dev.pileus.base.TerminalText;
 import dev.pileus.client.remotes.ClientEnvironment;
 import dev.pileus.client.remotes.FoundRemotes;
+import dev.pileus.model.connections.Browser;
 import dev.pileus.model.connections.ConfigDirectory;
-import dev.pileus.model.internal.connections.Browser;
-import dev.pileus.model.internal.fleet.RunningSandbox;
-import dev.pileus.model.internal.text.SubstitutingWriter;
+import dev.pileus.model.fleet.RunningSandbox;
 import dev.pileus.model.text.Language;
+import dev.pileus.model.text.SubstitutingWriter;
 import java.io.BufferedReader;
 import java.io.Console;
 import java.io.FileDescriptor;

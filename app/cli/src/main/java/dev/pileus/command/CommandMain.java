@@ -2,7 +2,7 @@ package dev.pileus.command;
 
 import dev.pileus.client.ThisProgram;
 import dev.pileus.model.change.ErrorTexts;
-import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.text.Messages;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

@@ -1,5 +1,7 @@
 package dev.pileus.command;
 
+import dev.pileus.model.backup.job.JobAccess;
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.ClusterMarks;
 import dev.pileus.model.connections.CommandLineLogin;
@@ -9,14 +11,12 @@ import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.OpeningTexts;
 import dev.pileus.model.connections.OwnIdentity;
 import dev.pileus.model.connections.Resolution;
+import dev.pileus.model.connections.Route;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.connections.Target;
-import dev.pileus.model.connections.internal.Route;
+import dev.pileus.model.fleet.FleetEntry;
 import dev.pileus.model.history.HistoryFolder;
-import dev.pileus.model.internal.backup.job.JobAccess;
-import dev.pileus.model.internal.fleet.FleetEntry;
-import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.ClientCertificates;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package dev.pileus.command;
 
+import dev.pileus.model.change.Sources;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.ConnectionBook;
 import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.connections.Connector;
-import dev.pileus.model.internal.planning.Sources;
+import dev.pileus.model.hosts.HostInquiry;
 import dev.pileus.model.rolling.RollingRunner;
-import dev.pileus.model.rolling.internal.HostInquiry;
 
 /// The cluster that a command has opened.
 ///

@@ -2,7 +2,7 @@ package dev.pileus.command;
 
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.internal.reopened.Transfers;
+import dev.pileus.model.planfile.Transfers;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;

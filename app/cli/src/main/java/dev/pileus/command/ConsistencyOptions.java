@@ -1,7 +1,7 @@
 package dev.pileus.command;
 
+import dev.pileus.model.backup.run.Consistency;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.internal.backup.run.Consistency;
 import picocli.CommandLine.Option;
 
 /// The options that say how running instances are read, as a picocli mixin.

@@ -3,7 +3,7 @@ package dev.pileus.command;
 import dev.pileus.client.ClientException;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan;
-import dev.pileus.model.store.Trouble.TroubleException;
+import dev.pileus.model.cluster.Trouble.TroubleException;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;

@@ -1,16 +1,16 @@
 package dev.pileus.command;
 
 import dev.pileus.model.change.StepPlan;
-import dev.pileus.model.internal.diagnosis.ClusterDiagnosis;
-import dev.pileus.model.internal.diagnosis.DiagnosisService;
-import dev.pileus.model.internal.diagnosis.MemberDiagnosis;
-import dev.pileus.model.internal.diagnosis.causes.EvidenceTexts;
-import dev.pileus.model.internal.diagnosis.evidence.Roster;
-import dev.pileus.model.internal.diagnosis.report.ConsoleLog;
-import dev.pileus.model.internal.diagnosis.report.SupportReport;
-import dev.pileus.model.internal.text.SubstitutingWriter;
-import dev.pileus.model.rolling.internal.HostSettings;
+import dev.pileus.model.hosts.HostSettings;
+import dev.pileus.model.repair.causes.EvidenceTexts;
+import dev.pileus.model.repair.diagnosis.ClusterDiagnosis;
+import dev.pileus.model.repair.diagnosis.DiagnosisService;
+import dev.pileus.model.repair.diagnosis.MemberDiagnosis;
+import dev.pileus.model.repair.evidence.Roster;
+import dev.pileus.model.repair.report.ConsoleLog;
+import dev.pileus.model.repair.report.SupportReport;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.SubstitutingWriter;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

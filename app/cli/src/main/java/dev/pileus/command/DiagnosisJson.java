@@ -1,9 +1,9 @@
 package dev.pileus.command;
 
 import dev.pileus.api.Json;
-import dev.pileus.model.internal.diagnosis.ClusterDiagnosis;
-import dev.pileus.model.internal.diagnosis.MemberDiagnosis;
-import dev.pileus.model.internal.diagnosis.repair.WayOut;
+import dev.pileus.model.repair.diagnosis.ClusterDiagnosis;
+import dev.pileus.model.repair.diagnosis.MemberDiagnosis;
+import dev.pileus.model.repair.wayout.WayOut;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.time.Instant;

@@ -1,12 +1,12 @@
 package dev.pileus.command;
 
-import dev.pileus.model.internal.diagnosis.ClusterDiagnosis;
-import dev.pileus.model.internal.diagnosis.MemberDiagnosis;
-import dev.pileus.model.internal.diagnosis.causes.EvidenceTexts;
-import dev.pileus.model.internal.diagnosis.causes.OutageCauses;
-import dev.pileus.model.internal.diagnosis.causes.OutageFinding;
-import dev.pileus.model.internal.diagnosis.evidence.MemberReading;
-import dev.pileus.model.internal.diagnosis.repair.WayOut;
+import dev.pileus.model.repair.causes.EvidenceTexts;
+import dev.pileus.model.repair.causes.OutageCauses;
+import dev.pileus.model.repair.causes.OutageFinding;
+import dev.pileus.model.repair.diagnosis.ClusterDiagnosis;
+import dev.pileus.model.repair.diagnosis.MemberDiagnosis;
+import dev.pileus.model.repair.evidence.MemberReading;
+import dev.pileus.model.repair.wayout.WayOut;
 import dev.pileus.model.text.Phrase;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.pileus.command;
 
-import dev.pileus.model.internal.fleet.Fleet;
+import dev.pileus.model.fleet.Fleet;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package dev.pileus.command;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.pileus.model.internal.repair.commands.UpdateCommands;
-import dev.pileus.model.repair.HostCommands;
+import dev.pileus.model.hosts.HostCommands;
+import dev.pileus.model.hosts.UpdateCommands;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

@@ -1,12 +1,12 @@
 package dev.pileus.command;
 
-import dev.pileus.model.internal.repair.HostRoute;
-import dev.pileus.model.rolling.HostAccess;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.hosts.HostAccess;
+import dev.pileus.model.hosts.HostRoute;
+import dev.pileus.model.hosts.HostSettings;
+import dev.pileus.model.hosts.services.HostStatements;
 import dev.pileus.model.rolling.RollingControl;
-import dev.pileus.model.rolling.internal.HostSettings;
 import dev.pileus.model.rolling.report.RunWords;
-import dev.pileus.model.services.internal.HostStatements;
-import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import java.util.Collection;
 import java.util.List;

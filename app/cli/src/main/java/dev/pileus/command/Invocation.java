@@ -1,6 +1,6 @@
 package dev.pileus.command;
 
-import dev.pileus.base.internal.TerminalText;
+import dev.pileus.base.TerminalText;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;

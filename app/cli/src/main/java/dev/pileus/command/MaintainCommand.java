@@ -1,8 +1,8 @@
 package dev.pileus.command;
 
-import dev.pileus.model.repair.HostCommands;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.hosts.HostCommands;
 import dev.pileus.model.rolling.RollingRequest.Job;
-import dev.pileus.model.store.ClusterImage;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,7 +1,7 @@
 package dev.pileus.command;
 
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.pileus.command;
 
 import dev.pileus.model.change.ErrorTexts;
-import dev.pileus.model.internal.certificates.ClusterCertificateRequest;
-import dev.pileus.model.internal.planning.Planner;
+import dev.pileus.model.change.Planner;
+import dev.pileus.model.repair.certificates.ClusterCertificateRequest;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.IdentityException;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.pileus.command;
 
-import dev.pileus.model.internal.join.MembershipRequest;
-import dev.pileus.model.internal.join.server.JoinTarget;
-import dev.pileus.model.internal.planning.Planner;
-import dev.pileus.model.internal.wiring.Contexts;
+import dev.pileus.model.change.Planner;
+import dev.pileus.model.join.MembershipRequest;
+import dev.pileus.model.join.server.JoinTarget;
+import dev.pileus.model.request.Contexts;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,14 +1,14 @@
 package dev.pileus.command;
 
 import dev.pileus.model.change.ErrorTexts;
-import dev.pileus.model.internal.planning.PlanFacts;
-import dev.pileus.model.internal.planning.PlanRequest;
-import dev.pileus.model.internal.planning.Planner;
-import dev.pileus.model.internal.wiring.Requests;
+import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanRequest;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.planfile.PlanFileException;
+import dev.pileus.model.planfile.PlanFiles;
 import dev.pileus.model.planfile.PlanFormat;
 import dev.pileus.model.planfile.PlannedCluster;
-import dev.pileus.model.planfile.internal.PlanFiles;
+import dev.pileus.model.request.Requests;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package dev.pileus.command;
 
+import dev.pileus.model.change.PlanBriefings;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.internal.briefing.PlanBriefings;
-import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Remark;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.pileus.command;
 
-import dev.pileus.model.internal.wiring.Contexts;
-import dev.pileus.model.internal.wiring.Requests;
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.request.ChangeRequest;
-import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.request.Contexts;
+import dev.pileus.model.request.Requests;
 import picocli.CommandLine.Mixin;
 
 /// The base of the subcommands of `pileus plan`: reads the cluster, prints the plan and saves it.

@@ -1,6 +1,6 @@
 package dev.pileus.command;
 
-import dev.pileus.base.internal.TerminalText;
+import dev.pileus.base.TerminalText;
 import java.util.ArrayList;
 import java.util.List;
 

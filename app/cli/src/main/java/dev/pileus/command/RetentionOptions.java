@@ -1,7 +1,7 @@
 package dev.pileus.command;
 
-import dev.pileus.model.internal.backup.retention.RetentionDecision;
-import dev.pileus.model.internal.backup.retention.RetentionPolicy;
+import dev.pileus.model.backup.retention.RetentionDecision;
+import dev.pileus.model.backup.retention.RetentionPolicy;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.ITypeConverter;

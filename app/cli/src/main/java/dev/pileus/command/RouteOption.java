@@ -1,8 +1,8 @@
 package dev.pileus.command;
 
 import dev.pileus.model.connections.Connector;
+import dev.pileus.model.connections.Route;
 import dev.pileus.model.connections.SavedConnection;
-import dev.pileus.model.connections.internal.Route;
 import dev.pileus.model.text.Phrase;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;

@@ -1,6 +1,6 @@
 package dev.pileus.command;
 
-import dev.pileus.model.internal.briefing.RollingBriefings;
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.rolling.Gate;
 import dev.pileus.model.rolling.Hold;
 import dev.pileus.model.rolling.HostScript;
@@ -10,10 +10,10 @@ import dev.pileus.model.rolling.RunState;
 import dev.pileus.model.rolling.VersionBoard;
 import dev.pileus.model.rolling.report.ManualStep;
 import dev.pileus.model.rolling.report.PlanOutline;
+import dev.pileus.model.rolling.report.RollingBriefings;
 import dev.pileus.model.rolling.report.RunSummary;
 import dev.pileus.model.rolling.report.RunWords;
 import dev.pileus.model.rolling.report.VersionTexts;
-import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.pileus.command;
 
-import dev.pileus.model.internal.backup.job.BackupSetup;
-import dev.pileus.model.internal.backup.job.JobAccess;
-import dev.pileus.model.internal.backup.job.RunRecorder;
+import dev.pileus.model.backup.job.BackupSetup;
+import dev.pileus.model.backup.job.JobAccess;
+import dev.pileus.model.backup.job.RunRecorder;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;

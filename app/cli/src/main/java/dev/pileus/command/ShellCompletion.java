@@ -6,7 +6,7 @@ import static dev.pileus.command.CommandTree.options;
 import static dev.pileus.command.CommandTree.withDescendants;
 import static java.util.stream.Collectors.joining;
 
-import dev.pileus.base.internal.ShellWords;
+import dev.pileus.base.ShellWords;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

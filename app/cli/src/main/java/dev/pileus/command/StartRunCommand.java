@@ -1,16 +1,16 @@
 package dev.pileus.command;
 
-import dev.pileus.model.plan.EvacuationMode;
-import dev.pileus.model.repair.HostCommands;
-import dev.pileus.model.rolling.HostAccess;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.forecast.EvacuationMode;
+import dev.pileus.model.hosts.HostAccess;
+import dev.pileus.model.hosts.HostCommands;
+import dev.pileus.model.hosts.HostSettings;
 import dev.pileus.model.rolling.RollingControl;
 import dev.pileus.model.rolling.RollingPlan;
 import dev.pileus.model.rolling.RollingRequest;
 import dev.pileus.model.rolling.RollingRequest.Job;
 import dev.pileus.model.rolling.RollingRequest.Limits;
 import dev.pileus.model.rolling.RollingRequest.Pace;
-import dev.pileus.model.rolling.internal.HostSettings;
-import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

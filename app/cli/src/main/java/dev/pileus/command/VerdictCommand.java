@@ -1,8 +1,8 @@
 package dev.pileus.command;
 
-import dev.pileus.model.internal.briefing.VerdictBriefings;
-import dev.pileus.model.plan.internal.Forecaster;
-import dev.pileus.model.services.internal.ServiceAnswer;
+import dev.pileus.model.forecast.maintenance.Forecaster;
+import dev.pileus.model.hosts.services.ServiceAnswer;
+import dev.pileus.model.members.maintenance.VerdictBriefings;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import picocli.CommandLine.Command;

@@ -2,7 +2,7 @@ package dev.pileus.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.internal.backup.store.BackupItem;
+import dev.pileus.model.backup.store.BackupItem;
 import dev.pileus.testkit.CephCluster;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.PileusCluster;

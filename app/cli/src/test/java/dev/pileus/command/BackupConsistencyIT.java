@@ -2,9 +2,9 @@ package dev.pileus.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.internal.backup.store.BackupItem;
-import dev.pileus.model.internal.backup.store.Capture.Method;
-import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.backup.store.BackupItem;
+import dev.pileus.model.backup.store.Capture.Method;
+import dev.pileus.model.backup.store.StoredBackup;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.DataWorkload;

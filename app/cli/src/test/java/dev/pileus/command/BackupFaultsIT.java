@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.client.Endpoint;
+import dev.pileus.model.backup.store.BackupFolder;
+import dev.pileus.model.backup.store.StoredBackup;
 import dev.pileus.model.connections.ConnectionBook;
 import dev.pileus.model.connections.IdentityChoice;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark.Purpose;
-import dev.pileus.model.internal.backup.store.BackupFolder;
-import dev.pileus.model.internal.backup.store.StoredBackup;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.IncusCluster;

@@ -2,10 +2,10 @@ package dev.pileus.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.internal.backup.location.BackupStores;
-import dev.pileus.model.internal.backup.restic.ResticStore;
-import dev.pileus.model.internal.backup.store.CaptureFault;
-import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.backup.location.BackupStores;
+import dev.pileus.model.backup.restic.ResticStore;
+import dev.pileus.model.backup.store.CaptureFault;
+import dev.pileus.model.backup.store.StoredBackup;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.ResticRepository;
 import java.io.IOException;

@@ -3,10 +3,10 @@ package dev.pileus.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.pileus.model.internal.backup.store.BackupFolder;
-import dev.pileus.model.internal.backup.worth.ProofResult;
-import dev.pileus.model.internal.backup.worth.ProofResult.Verdict;
-import dev.pileus.model.internal.backup.worth.ProofResults;
+import dev.pileus.model.backup.store.BackupFolder;
+import dev.pileus.model.backup.worth.ProofResult;
+import dev.pileus.model.backup.worth.ProofResult.Verdict;
+import dev.pileus.model.backup.worth.ProofResults;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.DataWorkload;

@@ -3,9 +3,9 @@ package dev.pileus.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.pileus.model.internal.backup.store.Capture;
-import dev.pileus.model.internal.backup.store.CaptureFault;
-import dev.pileus.model.internal.backup.store.CaptureFault.Cause;
+import dev.pileus.model.backup.store.Capture;
+import dev.pileus.model.backup.store.CaptureFault;
+import dev.pileus.model.backup.store.CaptureFault.Cause;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.IncusCluster;

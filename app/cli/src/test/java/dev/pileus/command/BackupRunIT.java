@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Profile;
-import dev.pileus.base.internal.Sizes;
-import dev.pileus.model.internal.backup.store.BackupItem;
+import dev.pileus.base.Sizes;
+import dev.pileus.model.backup.store.BackupItem;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.Incus6Cluster;

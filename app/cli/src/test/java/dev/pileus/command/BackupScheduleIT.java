@@ -2,7 +2,7 @@ package dev.pileus.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.base.internal.ShellWords;
+import dev.pileus.base.ShellWords;
 import dev.pileus.testkit.BareHost;
 import dev.pileus.testkit.BareHosts;
 import dev.pileus.testkit.RealHosts;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.client.ClientSettings;
 import dev.pileus.client.ServerClient;
+import dev.pileus.model.backup.store.SavedSettings;
 import dev.pileus.model.change.StepPlan;
-import dev.pileus.model.internal.backup.store.SavedSettings;
+import dev.pileus.model.cluster.live.FreshImage;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.request.SettingsRequest;
-import dev.pileus.model.store.FreshImage;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;

@@ -3,14 +3,14 @@ package dev.pileus.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Json;
+import dev.pileus.model.health.Assessment;
+import dev.pileus.model.health.Assessment.Skipped;
 import dev.pileus.model.health.CheckCode;
+import dev.pileus.model.health.CheckFinding;
+import dev.pileus.model.health.CheckId;
 import dev.pileus.model.health.HealthChecks;
 import dev.pileus.model.health.Remedy;
 import dev.pileus.model.health.Severity;
-import dev.pileus.model.health.internal.Assessment;
-import dev.pileus.model.health.internal.Assessment.Skipped;
-import dev.pileus.model.health.internal.CheckFinding;
-import dev.pileus.model.health.internal.CheckId;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;

@@ -3,8 +3,8 @@ package dev.pileus.command;
 import static dev.pileus.command.SavedClusters.instance;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.internal.transfer.TransferOptions.Kind;
-import dev.pileus.model.internal.transfer.TransferOptions.Mode;
+import dev.pileus.model.transfer.TransferOptions.Kind;
+import dev.pileus.model.transfer.TransferOptions.Mode;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.DataWorkload;
 import dev.pileus.testkit.DefaultRun;

@@ -4,12 +4,12 @@ import static dev.pileus.command.SavedClusters.awaitBoot;
 import static dev.pileus.command.SavedClusters.instance;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.change.power.PauseMark;
 import dev.pileus.model.connections.ConnectionBook;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark.Purpose;
-import dev.pileus.model.internal.backup.pause.PauseMark;
-import dev.pileus.model.internal.transfer.TransferOptions.Kind;
-import dev.pileus.model.internal.transfer.TransferOptions.Mode;
+import dev.pileus.model.transfer.TransferOptions.Kind;
+import dev.pileus.model.transfer.TransferOptions.Mode;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;

@@ -2,7 +2,7 @@ package dev.pileus.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.internal.diagnosis.report.ConsoleLog;
+import dev.pileus.model.repair.report.ConsoleLog;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -3,8 +3,8 @@ package dev.pileus.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Product;
-import dev.pileus.model.internal.repair.commands.UpdateCommands;
-import dev.pileus.model.repair.HostCommands;
+import dev.pileus.model.hosts.HostCommands;
+import dev.pileus.model.hosts.UpdateCommands;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 

@@ -2,8 +2,8 @@ package dev.pileus.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.internal.backup.store.BackupFolder;
-import dev.pileus.model.internal.backup.store.BackupItem;
+import dev.pileus.model.backup.store.BackupFolder;
+import dev.pileus.model.backup.store.BackupItem;
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.OwnCluster;

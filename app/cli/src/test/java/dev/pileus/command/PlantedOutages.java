@@ -3,7 +3,7 @@ package dev.pileus.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.connections.ConnectionBook;
-import dev.pileus.model.internal.diagnosis.repair.WayOut;
+import dev.pileus.model.repair.wayout.WayOut;
 import dev.pileus.testkit.BareDaemon;
 import dev.pileus.testkit.BareHost;
 import dev.pileus.testkit.SeparateHosts;

@@ -3,10 +3,10 @@ package dev.pileus.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Json;
-import dev.pileus.base.internal.Sha256;
-import dev.pileus.model.internal.backup.job.Repositories;
-import dev.pileus.model.internal.backup.location.BackupStores;
-import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.base.Sha256;
+import dev.pileus.model.backup.job.Repositories;
+import dev.pileus.model.backup.location.BackupStores;
+import dev.pileus.model.backup.store.StoredBackup;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.IncusCluster;

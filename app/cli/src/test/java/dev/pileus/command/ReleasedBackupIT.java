@@ -4,7 +4,7 @@ import static dev.pileus.command.ReleasedBackup.client;
 import static dev.pileus.command.ReleasedBackup.connect;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.internal.backup.store.BackupItem;
+import dev.pileus.model.backup.store.BackupItem;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.RealCluster;

@@ -4,11 +4,11 @@ import static dev.pileus.testkit.ReleasedJson.assertKept;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Json;
-import dev.pileus.model.change.internal.DataIdentity;
-import dev.pileus.model.internal.backup.job.BackupJournals;
-import dev.pileus.model.internal.backup.job.RecordedRun;
-import dev.pileus.model.internal.backup.store.SavedSettings;
-import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.backup.job.BackupJournals;
+import dev.pileus.model.backup.job.RecordedRun;
+import dev.pileus.model.backup.store.SavedSettings;
+import dev.pileus.model.backup.store.StoredBackup;
+import dev.pileus.model.change.DataIdentity;
 import dev.pileus.testkit.RealRestic;
 import java.io.IOException;
 import java.nio.file.Files;

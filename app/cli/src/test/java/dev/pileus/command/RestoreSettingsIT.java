@@ -3,9 +3,9 @@ package dev.pileus.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Json;
-import dev.pileus.model.internal.backup.store.BackupFolder;
-import dev.pileus.model.internal.backup.store.BackupOmission;
-import dev.pileus.model.internal.backup.store.StoredBackup;
+import dev.pileus.model.backup.store.BackupFolder;
+import dev.pileus.model.backup.store.BackupOmission;
+import dev.pileus.model.backup.store.StoredBackup;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.IncusCluster;

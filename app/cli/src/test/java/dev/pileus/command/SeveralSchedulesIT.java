@@ -3,11 +3,11 @@ package dev.pileus.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.pileus.model.internal.backup.job.BackupJournal;
-import dev.pileus.model.internal.backup.job.BackupJournals;
-import dev.pileus.model.internal.backup.job.ScheduleTurn;
-import dev.pileus.model.internal.backup.run.Consistency;
-import dev.pileus.model.internal.backup.store.BackupFolder;
+import dev.pileus.model.backup.job.BackupJournal;
+import dev.pileus.model.backup.job.BackupJournals;
+import dev.pileus.model.backup.job.ScheduleTurn;
+import dev.pileus.model.backup.run.Consistency;
+import dev.pileus.model.backup.store.BackupFolder;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.OwnCluster;
 import dev.pileus.testkit.RealIncus;

@@ -1,10 +1,10 @@
 package dev.pileus.desktop;
 
-import dev.pileus.base.internal.EngineLauncher;
+import dev.pileus.base.EngineLauncher;
 import dev.pileus.client.ThisProgram;
 import dev.pileus.desktop.theme.Theme;
+import dev.pileus.model.connections.Route;
 import dev.pileus.model.connections.Target;
-import dev.pileus.model.connections.internal.Route;
 import dev.pileus.model.text.Language;
 import java.nio.file.Path;
 import java.util.List;

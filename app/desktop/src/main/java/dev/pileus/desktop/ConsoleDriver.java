@@ -1,8 +1,8 @@
 package dev.pileus.desktop;
 
 import dev.pileus.desktop.shell.Shell;
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.connections.ConfigDirectory;
-import dev.pileus.model.store.ClusterImage;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.ZoneId;

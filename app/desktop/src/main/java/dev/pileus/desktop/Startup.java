@@ -1,15 +1,15 @@
 package dev.pileus.desktop;
 
-import dev.pileus.desktop.wizards.connect.ConnectServices;
+import dev.pileus.desktop.connections.wizard.ConnectServices;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.CommandLineLogin;
 import dev.pileus.model.connections.Logins;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.OpeningTexts;
 import dev.pileus.model.connections.Resolution;
+import dev.pileus.model.connections.Route;
 import dev.pileus.model.connections.Target;
-import dev.pileus.model.connections.internal.Route;
-import dev.pileus.model.internal.outage.ClusterOutage;
+import dev.pileus.model.repair.outage.ClusterOutage;
 import dev.pileus.model.text.Messages;
 import java.time.Clock;
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.theme.Theme;
-import dev.pileus.model.internal.backup.files.ArchivedTree;
+import dev.pileus.model.backup.files.ArchivedTree;
 import dev.pileus.model.text.Language;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;

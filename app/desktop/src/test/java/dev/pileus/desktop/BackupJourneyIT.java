@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.pileus.api.MemberStatus;
-import dev.pileus.model.internal.backup.store.BackupFolder;
-import dev.pileus.model.internal.backup.store.BackupItem;
-import dev.pileus.model.internal.backup.store.Capture;
-import dev.pileus.model.internal.backup.store.StoredBackup;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.backup.store.BackupFolder;
+import dev.pileus.model.backup.store.BackupItem;
+import dev.pileus.model.backup.store.Capture;
+import dev.pileus.model.backup.store.StoredBackup;
+import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.text.Language;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;

@@ -2,8 +2,8 @@ package dev.pileus.desktop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.internal.backup.store.BackupFolder;
-import dev.pileus.model.internal.backup.store.Capture;
+import dev.pileus.model.backup.store.BackupFolder;
+import dev.pileus.model.backup.store.Capture;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.RealCluster;

@@ -2,10 +2,10 @@ package dev.pileus.desktop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.internal.backup.job.SystemJob;
-import dev.pileus.model.internal.backup.location.BackupStores;
-import dev.pileus.model.internal.backup.worth.ProofResult;
-import dev.pileus.model.internal.backup.worth.ProofResults;
+import dev.pileus.model.backup.job.SystemJob;
+import dev.pileus.model.backup.location.BackupStores;
+import dev.pileus.model.backup.worth.ProofResult;
+import dev.pileus.model.backup.worth.ProofResults;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.RealCluster;

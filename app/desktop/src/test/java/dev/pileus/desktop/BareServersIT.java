@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.client.remotes.FoundRemotes;
 import dev.pileus.cloud.CloudSpec;
-import dev.pileus.model.cloud.DiskUses.Use;
-import dev.pileus.model.cloud.LookupSource;
-import dev.pileus.model.store.Entity;
-import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.join.cloud.DiskUses.Use;
+import dev.pileus.model.join.cloud.LookupSource;
 import dev.pileus.testkit.BareHost;
 import dev.pileus.testkit.BareHosts;
 import dev.pileus.testkit.InIsolatedNetwork;

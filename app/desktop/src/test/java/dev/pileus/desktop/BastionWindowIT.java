@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.client.remotes.FoundRemotes;
 import dev.pileus.desktop.base.FxThread;
-import dev.pileus.model.internal.state.Observations;
-import dev.pileus.model.rolling.internal.HostSettings;
-import dev.pileus.model.store.Entity;
-import dev.pileus.model.store.Link;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.Link;
+import dev.pileus.model.cluster.Observations;
+import dev.pileus.model.hosts.HostSettings;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.RealCluster;

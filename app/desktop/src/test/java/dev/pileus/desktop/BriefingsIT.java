@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.desktop.base.FxThread;
+import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.definitions.DefinitionRequest;
-import dev.pileus.model.internal.wiring.Requests;
 import dev.pileus.model.request.DefinitionChange;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.request.Requests;
 import dev.pileus.model.text.Language;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;

@@ -3,7 +3,7 @@ package dev.pileus.desktop;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.internal.forecast.start.Hazard;
+import dev.pileus.model.forecast.start.Hazard;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.pileus.desktop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.store.Link;
+import dev.pileus.model.cluster.Link;
 import dev.pileus.testkit.DefaultRun;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.PeerMember;

@@ -4,7 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.cloud.CloudSpec;
 import dev.pileus.desktop.base.FxThread;
-import dev.pileus.model.cloud.DiskUses.Use;
+import dev.pileus.model.join.cloud.DiskUses.Use;
 import java.time.Duration;
 import java.util.Locale;
 import javafx.scene.control.ButtonBase;

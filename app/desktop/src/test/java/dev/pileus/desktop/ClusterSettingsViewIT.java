@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.TrustToken;
 import dev.pileus.desktop.base.FxThread;
-import dev.pileus.desktop.clustersettings.SettingsTab;
+import dev.pileus.desktop.settings.SettingsTab;
 import dev.pileus.desktop.theme.Theme;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.text.Language;

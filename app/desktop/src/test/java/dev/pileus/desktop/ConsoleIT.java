@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.desktop.Console.RememberedLook;
 import dev.pileus.desktop.base.FxThread;
-import dev.pileus.desktop.settings.Settings;
+import dev.pileus.desktop.preferences.Settings;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.desktop.theme.Theme;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.text.Language;
 import dev.pileus.testkit.Slow;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.cluster.EntitySource;
 import dev.pileus.desktop.shell.View;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.text.Language;
 import dev.pileus.testkit.Slow;
 import java.io.IOException;

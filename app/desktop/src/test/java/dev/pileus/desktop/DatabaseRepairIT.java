@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.client.Endpoint;
 import dev.pileus.desktop.base.FxThread;
-import dev.pileus.desktop.wizards.connect.ConnectServices;
+import dev.pileus.desktop.connections.wizard.ConnectServices;
 import dev.pileus.model.connections.IdentityChoice;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.testkit.DefaultRun;

@@ -3,7 +3,7 @@ package dev.pileus.desktop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.desktop.base.FxThread;
-import dev.pileus.model.cloud.LookupSource;
+import dev.pileus.model.join.cloud.LookupSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

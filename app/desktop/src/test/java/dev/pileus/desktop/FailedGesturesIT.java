@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.desktop.shell.WindowNotice;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.text.Tone;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.GuestImage;

@@ -1,7 +1,7 @@
 package dev.pileus.desktop;
 
 import dev.pileus.desktop.base.FxThread;
-import dev.pileus.model.store.Subject;
+import dev.pileus.model.cluster.Subject;
 import java.util.function.UnaryOperator;
 import org.fxmisc.richtext.CodeArea;
 

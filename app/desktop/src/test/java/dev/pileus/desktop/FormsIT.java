@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.Json;
-import dev.pileus.model.store.Entity;
-import dev.pileus.model.store.Link;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.Link;
 import dev.pileus.model.text.Language;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;

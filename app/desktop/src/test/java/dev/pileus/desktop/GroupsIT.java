@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.ClusterGroup;
-import dev.pileus.model.store.Link;
+import dev.pileus.model.cluster.Link;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealIncus;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
-import dev.pileus.client.remotes.internal.ImageRemote;
+import dev.pileus.client.remotes.ImageRemote;
 import dev.pileus.desktop.base.FxThread;
-import dev.pileus.model.internal.images.ImageRemotes;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.definitions.images.ImageRemotes;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.testkit.ImageServer;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.theme.Theme;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.cluster.Entity;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.PileusCluster;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.Instance;
-import dev.pileus.model.store.Entity;
-import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.testkit.Command.CommandFailedException;
 import dev.pileus.testkit.DefaultRun;
 import dev.pileus.testkit.IncusCluster;

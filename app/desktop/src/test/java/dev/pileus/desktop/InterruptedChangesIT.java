@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.MemberStatus;
 import dev.pileus.desktop.base.FxThread;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.PileusCluster;

@@ -3,7 +3,7 @@ package dev.pileus.desktop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.desktop.base.FxThread;
-import dev.pileus.model.internal.instances.iso.IsoVolumes;
+import dev.pileus.model.instances.iso.IsoVolumes;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.RealIncus;
 import java.nio.file.Files;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Instance;
 import dev.pileus.desktop.base.FxThread;
-import dev.pileus.model.internal.state.ApartRules;
-import dev.pileus.model.placement.ScriptletExample;
-import dev.pileus.model.scriptlet.ScriptletSetup;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.state.ApartRules;
+import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
+import dev.pileus.model.settings.placement.ScriptletExample;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealIncus;

@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.MemberStatus;
 import dev.pileus.desktop.base.FxThread;
-import dev.pileus.model.plan.Destination;
-import dev.pileus.model.plan.EvacuationMode;
-import dev.pileus.model.plan.EvacuationPlan;
-import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.forecast.Destination;
+import dev.pileus.model.forecast.EvacuationMode;
+import dev.pileus.model.forecast.maintenance.EvacuationPlan;
 import dev.pileus.testkit.DefaultRun;
 import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.client.JoinTokenCalls;
 import dev.pileus.desktop.base.FxThread;
+import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.connections.ConnectionNames;
-import dev.pileus.model.store.Entity;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealCluster;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.cluster.EntitySource;
-import dev.pileus.model.internal.network.acl.NetworkAcl;
-import dev.pileus.model.internal.network.acl.NetworkAclKind;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.networks.acl.NetworkAcl;
+import dev.pileus.model.networks.acl.NetworkAclKind;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.pileus.client.remotes.internal.ImageRemote;
+import dev.pileus.client.remotes.ImageRemote;
 import dev.pileus.model.history.HistoryFolder;
 import dev.pileus.model.history.HistoryQuery;
 import dev.pileus.testkit.ClusterOptions;

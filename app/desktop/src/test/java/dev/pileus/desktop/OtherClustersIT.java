@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.client.Endpoint;
 import dev.pileus.desktop.base.FxThread;
+import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.connections.IdentityChoice;
 import dev.pileus.model.connections.SavedConnection;
-import dev.pileus.model.store.Entity;
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.GuestImage;
 import dev.pileus.testkit.IncusCluster;

@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.shell.Pill;
-import dev.pileus.model.plan.SafeToReboot;
-import dev.pileus.model.plan.SafeToReboot.Answer;
-import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.forecast.maintenance.SafeToReboot;
+import dev.pileus.model.forecast.maintenance.SafeToReboot.Answer;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.time.Duration;

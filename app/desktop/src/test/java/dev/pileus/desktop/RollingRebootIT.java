@@ -3,7 +3,7 @@ package dev.pileus.desktop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.desktop.base.FxThread;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.text.Language;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.OwnCluster;

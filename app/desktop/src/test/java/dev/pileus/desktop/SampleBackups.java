@@ -2,14 +2,14 @@ package dev.pileus.desktop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.base.internal.Sha256;
-import dev.pileus.model.internal.backup.job.SystemJob;
-import dev.pileus.model.internal.backup.store.BackupDefinitions;
-import dev.pileus.model.internal.backup.store.BackupFolder;
-import dev.pileus.model.internal.backup.store.BackupItem;
-import dev.pileus.model.internal.backup.store.BackupManifest;
-import dev.pileus.model.internal.backup.store.BackupOmission;
-import dev.pileus.model.internal.backup.store.BackupScope;
+import dev.pileus.base.Sha256;
+import dev.pileus.model.backup.job.SystemJob;
+import dev.pileus.model.backup.store.BackupDefinitions;
+import dev.pileus.model.backup.store.BackupFolder;
+import dev.pileus.model.backup.store.BackupItem;
+import dev.pileus.model.backup.store.BackupManifest;
+import dev.pileus.model.backup.store.BackupOmission;
+import dev.pileus.model.backup.store.BackupScope;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

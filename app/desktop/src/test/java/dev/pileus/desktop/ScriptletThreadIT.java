@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.desktop.base.FxThread;
-import dev.pileus.model.placement.ScriptletProblem;
-import dev.pileus.model.scriptlet.ScriptletSetup;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
+import dev.pileus.model.settings.placement.ScriptletProblem;
 import dev.pileus.testkit.Slow;
 import java.nio.file.Path;
 import java.util.Map;

@@ -2,8 +2,8 @@ package dev.pileus.desktop;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
+import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.connections.Opening;
-import dev.pileus.model.store.MemberImage;
 import java.io.IOException;
 import java.net.URI;
 import java.util.HashMap;

@@ -6,7 +6,7 @@ import dev.pileus.client.Endpoint;
 import dev.pileus.client.remotes.FoundRemotes;
 import dev.pileus.client.remotes.Remote;
 import dev.pileus.client.remotes.StockClient;
-import dev.pileus.model.store.Link;
+import dev.pileus.model.cluster.Link;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.OwnCluster;
 import dev.pileus.testkit.RealIncus;

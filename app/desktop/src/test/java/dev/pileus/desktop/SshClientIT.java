@@ -2,8 +2,8 @@ package dev.pileus.desktop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.repair.MemberShell;
-import dev.pileus.model.repair.SshClient;
+import dev.pileus.model.hosts.MemberShell;
+import dev.pileus.model.hosts.SshClient;
 import dev.pileus.testkit.LoopbackSsh;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.remotes.FoundRemotes;
 import dev.pileus.desktop.Startup.StartException;
-import dev.pileus.desktop.wizards.connect.ConnectServices;
+import dev.pileus.desktop.connections.wizard.ConnectServices;
 import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.connections.IdentityChoice;
 import dev.pileus.model.connections.Logins;

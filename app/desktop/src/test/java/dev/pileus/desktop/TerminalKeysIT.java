@@ -6,7 +6,7 @@ import static javafx.scene.input.KeyCode.SHIFT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.desktop.base.FxThread;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.cluster.Entity;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealContainers;
 import dev.pileus.testkit.RealPileus;

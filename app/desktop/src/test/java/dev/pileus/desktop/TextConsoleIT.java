@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.api.Operation;
 import dev.pileus.client.ServerApi;
 import dev.pileus.desktop.base.FxThread;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.cluster.Entity;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.PileusCluster;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.StatusCode;
 import dev.pileus.desktop.shell.View;
-import dev.pileus.model.plan.Guest;
-import dev.pileus.model.plan.Scene;
-import dev.pileus.model.plan.Software;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.forecast.Guest;
+import dev.pileus.model.forecast.Scene;
+import dev.pileus.model.forecast.Software;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

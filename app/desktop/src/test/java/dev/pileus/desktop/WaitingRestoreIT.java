@@ -2,9 +2,9 @@ package dev.pileus.desktop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.plan.SafeToReboot;
-import dev.pileus.model.plan.SafeToReboot.Answer;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.forecast.maintenance.SafeToReboot;
+import dev.pileus.model.forecast.maintenance.SafeToReboot.Answer;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.OwnCluster;
 import dev.pileus.testkit.RealIncus;

@@ -1,8 +1,8 @@
 package dev.pileus.tooling;
 
-import dev.pileus.base.internal.Subprocess;
-import dev.pileus.model.internal.balance.BalanceLimits;
-import dev.pileus.model.internal.balance.Balancer;
+import dev.pileus.base.Subprocess;
+import dev.pileus.model.balance.BalanceLimits;
+import dev.pileus.model.balance.Balancer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

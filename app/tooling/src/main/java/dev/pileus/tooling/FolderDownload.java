@@ -1,9 +1,9 @@
 package dev.pileus.tooling;
 
-import dev.pileus.desktop.wizards.connect.ConnectServices;
+import dev.pileus.desktop.connections.wizard.ConnectServices;
 import dev.pileus.model.connections.ConfigDirectory;
 import dev.pileus.model.connections.Opening;
-import dev.pileus.model.internal.instances.FileTransfer;
+import dev.pileus.model.instances.files.FileTransfer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;

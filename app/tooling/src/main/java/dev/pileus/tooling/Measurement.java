@@ -5,7 +5,7 @@ import dev.pileus.desktop.ConsoleMain;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.View;
-import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.cluster.ClusterImage;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;

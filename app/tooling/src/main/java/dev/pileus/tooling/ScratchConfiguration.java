@@ -1,6 +1,6 @@
 package dev.pileus.tooling;
 
-import dev.pileus.trust.files.DirectoryTree;
+import dev.pileus.base.DirectoryTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.pileus.tooling;
 
 import dev.pileus.desktop.shell.View;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.cluster.Entity;
 import java.util.List;
 import java.util.Map;
 

@@ -10,8 +10,8 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.StepPlan;
-import dev.pileus.model.internal.readback.Expecting;
-import dev.pileus.model.internal.readback.ReadBack;
+import dev.pileus.model.change.readback.Expecting;
+import dev.pileus.model.change.readback.ReadBack;
 import java.util.Map;
 
 /// Requires each task, and each plan that has no tasks, to state its expected result.

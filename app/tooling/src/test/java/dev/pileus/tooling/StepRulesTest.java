@@ -15,11 +15,11 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.pileus.client.OperationCalls;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.ContextTask;
+import dev.pileus.model.change.OperationWatch;
+import dev.pileus.model.change.ReleasedTasks;
 import dev.pileus.model.change.StepPlan.Task;
-import dev.pileus.model.internal.scriptlet.ScriptletGuard;
-import dev.pileus.model.internal.steps.ContextTask;
-import dev.pileus.model.internal.steps.OperationWatch;
-import dev.pileus.model.internal.steps.ReleasedTasks;
+import dev.pileus.model.forecast.scriptlet.ScriptletGuard;
 
 /// Keeps hidden arguments, and the wait for operations, in the console's adapters.
 @AnalyzeClasses(packages = "dev.pileus", importOptions = ImportOption.DoNotIncludeTests.class)

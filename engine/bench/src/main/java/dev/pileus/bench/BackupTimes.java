@@ -1,7 +1,7 @@
 package dev.pileus.bench;
 
-import dev.pileus.base.internal.DurableFiles;
-import dev.pileus.base.internal.Retry;
+import dev.pileus.base.DurableFiles;
+import dev.pileus.base.Retry;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.IncusCluster;

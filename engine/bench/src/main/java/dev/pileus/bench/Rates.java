@@ -1,6 +1,6 @@
 package dev.pileus.bench;
 
-import dev.pileus.base.internal.Retry;
+import dev.pileus.base.Retry;
 import dev.pileus.bench.Contender.MeasuredProduct;
 import dev.pileus.bench.Results.Unit;
 import dev.pileus.bench.WriteLog.Outcome;

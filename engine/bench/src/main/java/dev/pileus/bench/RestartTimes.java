@@ -1,7 +1,7 @@
 package dev.pileus.bench;
 
 import dev.pileus.api.MemberRole;
-import dev.pileus.base.internal.Retry;
+import dev.pileus.base.Retry;
 import dev.pileus.bench.Contender.MeasuredProduct;
 import dev.pileus.testkit.RealCluster;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.pileus.bench;
 
 import static dev.pileus.bench.BackupTimes.MEGABYTE;
 
-import dev.pileus.base.internal.Subprocess;
+import dev.pileus.base.Subprocess;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.DebianTarball;

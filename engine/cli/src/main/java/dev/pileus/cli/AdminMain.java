@@ -1,8 +1,8 @@
 package dev.pileus.cli;
 
 import dev.pileus.api.UpgradeWait;
-import dev.pileus.base.internal.Retry;
-import dev.pileus.base.internal.TerminalText;
+import dev.pileus.base.Retry;
+import dev.pileus.base.TerminalText;
 import dev.pileus.cli.base.CommandException;
 import dev.pileus.cli.base.DaemonLock;
 import dev.pileus.cli.base.MemberOption;

@@ -1,8 +1,8 @@
 package dev.pileus.client;
 
 import dev.pileus.api.Json;
+import dev.pileus.api.LimitedParser;
 import dev.pileus.api.Operation;
-import dev.pileus.api.internal.LimitedParser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

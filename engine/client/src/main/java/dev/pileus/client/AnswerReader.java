@@ -2,8 +2,8 @@ package dev.pileus.client;
 
 import dev.pileus.api.Envelope;
 import dev.pileus.api.Json;
-import dev.pileus.api.internal.LimitedParser;
-import dev.pileus.base.internal.LimitedInput;
+import dev.pileus.api.LimitedParser;
+import dev.pileus.base.LimitedInput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.HashMap;

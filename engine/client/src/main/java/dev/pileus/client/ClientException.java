@@ -1,6 +1,6 @@
 package dev.pileus.client;
 
-import dev.pileus.client.internal.route.SshProblem;
+import dev.pileus.client.route.SshProblem;
 import org.jspecify.annotations.Nullable;
 
 /// Thrown when a request fails. Branch on [#failure()]; the message is one English sentence with

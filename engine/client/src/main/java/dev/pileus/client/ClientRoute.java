@@ -1,7 +1,7 @@
 package dev.pileus.client;
 
-import dev.pileus.client.internal.route.RemoteSocket;
-import dev.pileus.client.internal.route.SshTunnel;
+import dev.pileus.client.route.RemoteSocket;
+import dev.pileus.client.route.SshTunnel;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.Inet4Address;

@@ -1,6 +1,6 @@
 package dev.pileus.client;
 
-import dev.pileus.client.internal.route.RemoteSocket;
+import dev.pileus.client.route.RemoteSocket;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.pileus.client;
 
-import dev.pileus.base.internal.Deadline;
+import dev.pileus.base.Deadline;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

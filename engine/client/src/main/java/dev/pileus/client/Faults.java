@@ -2,10 +2,10 @@ package dev.pileus.client;
 
 import dev.pileus.client.Failure.Unreachable;
 import dev.pileus.client.Failure.Unreachable.Reason;
-import dev.pileus.client.internal.route.SshException;
-import dev.pileus.client.internal.route.SshHost;
-import dev.pileus.client.internal.route.SshProblem;
-import dev.pileus.client.login.internal.OidcException;
+import dev.pileus.client.login.OidcException;
+import dev.pileus.client.route.SshException;
+import dev.pileus.client.route.SshHost;
+import dev.pileus.client.route.SshProblem;
 import dev.pileus.trust.UntrustedCertificateException;
 import java.io.EOFException;
 import java.io.FileNotFoundException;

@@ -1,6 +1,6 @@
 package dev.pileus.client;
 
-import dev.pileus.client.internal.sftp.FileOverwrite;
+import dev.pileus.client.sftp.FileOverwrite;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;

@@ -1,10 +1,10 @@
 package dev.pileus.client;
 
-import dev.pileus.base.internal.PackagedText;
-import dev.pileus.client.internal.route.SshTunnel;
-import dev.pileus.client.login.internal.BearerCall;
-import dev.pileus.client.login.internal.LoginSession;
-import dev.pileus.client.login.internal.OidcException;
+import dev.pileus.base.PackagedText;
+import dev.pileus.client.login.BearerCall;
+import dev.pileus.client.login.LoginSession;
+import dev.pileus.client.login.OidcException;
+import dev.pileus.client.route.SshTunnel;
 import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.ServerTrust;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package dev.pileus.client;
 
-import dev.pileus.client.internal.sftp.FileAttributes;
-import dev.pileus.client.internal.sftp.FileOverwrite;
-import dev.pileus.client.internal.sftp.SftpClient;
+import dev.pileus.client.sftp.FileAttributes;
+import dev.pileus.client.sftp.FileOverwrite;
+import dev.pileus.client.sftp.SftpClient;
 import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.util.Objects;

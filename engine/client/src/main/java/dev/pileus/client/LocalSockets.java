@@ -1,6 +1,6 @@
 package dev.pileus.client;
 
-import dev.pileus.base.internal.PortFile;
+import dev.pileus.base.PortFile;
 import java.io.IOException;
 import java.net.Proxy;
 import java.net.Socket;

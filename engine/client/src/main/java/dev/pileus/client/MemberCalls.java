@@ -4,7 +4,7 @@ import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberState;
 import dev.pileus.api.MemberState.MemberStateChange;
 import dev.pileus.api.MemberUpdate;
-import dev.pileus.base.internal.Retry;
+import dev.pileus.base.Retry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

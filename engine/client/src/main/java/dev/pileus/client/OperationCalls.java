@@ -1,8 +1,8 @@
 package dev.pileus.client;
 
 import dev.pileus.api.Operation;
-import dev.pileus.base.internal.Deadline;
-import dev.pileus.base.internal.Retry;
+import dev.pileus.base.Deadline;
+import dev.pileus.base.Retry;
 import java.time.Duration;
 import java.util.List;
 

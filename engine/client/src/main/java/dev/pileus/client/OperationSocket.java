@@ -1,7 +1,7 @@
 package dev.pileus.client;
 
 import dev.pileus.api.Operation;
-import dev.pileus.base.internal.Retry;
+import dev.pileus.base.Retry;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

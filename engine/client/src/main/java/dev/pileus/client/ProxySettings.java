@@ -1,7 +1,7 @@
 package dev.pileus.client;
 
-import dev.pileus.base.internal.ProcessVariables;
-import dev.pileus.base.internal.Subnet;
+import dev.pileus.base.ProcessVariables;
+import dev.pileus.base.Subnet;
 import java.net.InetAddress;
 import java.util.Locale;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.pileus.client;
 
 import dev.pileus.client.EventStream.EventReceiver;
-import dev.pileus.client.internal.migration.MigrationApi;
-import dev.pileus.client.login.internal.LoginChallenge;
+import dev.pileus.client.login.LoginChallenge;
+import dev.pileus.client.migration.MigrationApi;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.pileus.client;
 
-import dev.pileus.client.login.internal.LoginSession;
+import dev.pileus.client.login.LoginSession;
 import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.ServerTrust;

@@ -1,6 +1,6 @@
 package dev.pileus.client;
 
-import dev.pileus.base.internal.PackagedText;
+import dev.pileus.base.PackagedText;
 
 /// The version of this build and the command that users type, for all three programs.
 public final class ThisProgram {

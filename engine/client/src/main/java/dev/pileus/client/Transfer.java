@@ -1,8 +1,8 @@
 package dev.pileus.client;
 
-import dev.pileus.base.internal.LimitedInput;
-import dev.pileus.client.internal.exports.DownloadReader;
-import dev.pileus.client.internal.sftp.SftpClient;
+import dev.pileus.base.LimitedInput;
+import dev.pileus.client.exports.DownloadReader;
+import dev.pileus.client.sftp.SftpClient;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

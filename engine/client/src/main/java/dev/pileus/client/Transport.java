@@ -1,7 +1,7 @@
 package dev.pileus.client;
 
-import dev.pileus.base.internal.Deadline;
-import dev.pileus.client.internal.route.SshProblem;
+import dev.pileus.base.Deadline;
+import dev.pileus.client.route.SshProblem;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.pileus.client.internal.sftp.FileOverwrite;
-import dev.pileus.client.internal.sftp.SftpClient;
+import dev.pileus.client.sftp.FileOverwrite;
+import dev.pileus.client.sftp.SftpClient;
 import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LockedFile;

@@ -2,11 +2,11 @@ package dev.pileus.client;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.pileus.client.internal.route.SshHost;
-import dev.pileus.client.internal.route.SshTunnel;
-import dev.pileus.client.login.internal.LoginFile;
-import dev.pileus.client.login.internal.LoginSession;
-import dev.pileus.client.login.internal.ProviderClient;
+import dev.pileus.client.login.LoginFile;
+import dev.pileus.client.login.LoginSession;
+import dev.pileus.client.login.ProviderClient;
+import dev.pileus.client.route.SshHost;
+import dev.pileus.client.route.SshTunnel;
 import dev.pileus.trust.ServerTrust;
 import java.nio.file.Path;
 import java.time.InstantSource;

@@ -3,7 +3,7 @@ package dev.pileus.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.pileus.client.internal.exports.ExportSource;
+import dev.pileus.client.exports.ExportSource;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.StandardProtocolFamily;

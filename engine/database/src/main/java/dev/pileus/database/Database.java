@@ -1,6 +1,6 @@
 package dev.pileus.database;
 
-import dev.pileus.base.internal.Retry;
+import dev.pileus.base.Retry;
 import dev.pileus.database.DatabaseException.BrokenConstraintException;
 import java.time.Duration;
 import java.util.Set;

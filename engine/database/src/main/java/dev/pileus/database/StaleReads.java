@@ -1,6 +1,6 @@
 package dev.pileus.database;
 
-import dev.pileus.base.internal.Deadline;
+import dev.pileus.base.Deadline;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;

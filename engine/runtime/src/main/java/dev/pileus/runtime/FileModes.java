@@ -1,6 +1,6 @@
 package dev.pileus.runtime;
 
-import dev.pileus.base.internal.DurableFiles;
+import dev.pileus.base.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.pileus.runtime;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.base.internal.ProgramResult;
-import dev.pileus.base.internal.Subprocess;
-import dev.pileus.base.internal.ThisSystem;
+import dev.pileus.base.ProgramResult;
+import dev.pileus.base.Subprocess;
+import dev.pileus.base.ThisSystem;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;

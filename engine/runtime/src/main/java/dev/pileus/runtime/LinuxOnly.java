@@ -1,7 +1,7 @@
 package dev.pileus.runtime;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.base.internal.ThisSystem;
+import dev.pileus.base.ThisSystem;
 
 /// Refuses what the members of a sandbox on Windows or macOS cannot do.
 public final class LinuxOnly {

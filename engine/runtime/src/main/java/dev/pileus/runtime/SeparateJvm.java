@@ -1,7 +1,7 @@
 package dev.pileus.runtime;
 
-import dev.pileus.base.internal.ProgramResult;
-import dev.pileus.base.internal.Subprocess;
+import dev.pileus.base.ProgramResult;
+import dev.pileus.base.Subprocess;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;

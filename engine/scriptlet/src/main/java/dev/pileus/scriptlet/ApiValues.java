@@ -2,7 +2,7 @@ package dev.pileus.scriptlet;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
-import dev.pileus.base.internal.PackagedText;
+import dev.pileus.base.PackagedText;
 import dev.pileus.starlark.value.BoolValue;
 import dev.pileus.starlark.value.DictValue;
 import dev.pileus.starlark.value.FloatValue;

@@ -1,7 +1,7 @@
 package dev.pileus.scriptlet;
 
 import dev.pileus.api.Instance;
-import dev.pileus.base.internal.Sizes;
+import dev.pileus.base.Sizes;
 import dev.pileus.starlark.source.StarlarkException;
 import java.util.Map;
 import java.util.regex.Pattern;

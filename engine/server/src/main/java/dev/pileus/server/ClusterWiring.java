@@ -27,7 +27,7 @@ import dev.pileus.domain.operations.LostOperations;
 import dev.pileus.domain.peers.MessageHandlers;
 import dev.pileus.domain.peers.Peers;
 import dev.pileus.domain.projects.ProjectGroups;
-import dev.pileus.domain.recovery.internal.RunningInstancesGuard;
+import dev.pileus.domain.recovery.RunningInstancesGuard;
 import dev.pileus.domain.resources.ResourcesService;
 import dev.pileus.domain.warnings.IgnoredSettings;
 import dev.pileus.domain.warnings.WarningsService;

@@ -1,7 +1,7 @@
 package dev.pileus.server;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.base.internal.ThisSystem;
+import dev.pileus.base.ThisSystem;
 import dev.pileus.domain.definitions.Definition.HostTask;
 import dev.pileus.domain.images.ImagesService.ProjectImages;
 import dev.pileus.domain.instances.InstanceMemberHooks;
@@ -13,9 +13,9 @@ import dev.pileus.domain.networks.ForwardsService;
 import dev.pileus.domain.networks.NetworkHost;
 import dev.pileus.domain.networks.NetworkLeases;
 import dev.pileus.domain.networks.NetworkMemberHooks;
+import dev.pileus.domain.networks.NetworkWarnings;
 import dev.pileus.domain.networks.NetworksService;
 import dev.pileus.domain.networks.ProjectNetworks;
-import dev.pileus.domain.networks.internal.NetworkWarnings;
 import dev.pileus.domain.peers.Message.Done;
 import dev.pileus.domain.peers.MessageHandlers;
 import dev.pileus.domain.peers.Peers;
@@ -24,7 +24,7 @@ import dev.pileus.domain.profiles.ProfileReferences;
 import dev.pileus.domain.profiles.ProfilesService;
 import dev.pileus.domain.projects.ProjectsService;
 import dev.pileus.domain.purge.ProjectPurge;
-import dev.pileus.domain.recovery.internal.RecoveryService;
+import dev.pileus.domain.recovery.RecoveryService;
 import dev.pileus.domain.resources.ResourcesService;
 import dev.pileus.domain.storage.PoolMemberHooks;
 import dev.pileus.domain.storage.StoragePoolsService;

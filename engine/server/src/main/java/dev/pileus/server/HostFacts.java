@@ -1,7 +1,7 @@
 package dev.pileus.server;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.base.internal.ThisSystem;
+import dev.pileus.base.ThisSystem;
 import dev.pileus.client.ThisProgram;
 import dev.pileus.domain.Interrupts;
 import dev.pileus.domain.members.Architecture;

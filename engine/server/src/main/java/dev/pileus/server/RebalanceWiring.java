@@ -1,6 +1,6 @@
 package dev.pileus.server;
 
-import dev.pileus.base.internal.Retry;
+import dev.pileus.base.Retry;
 import dev.pileus.domain.evacuation.LoadShedding;
 import dev.pileus.domain.evacuation.MemberLoad;
 import dev.pileus.domain.evacuation.RebalanceMove;

@@ -1,7 +1,7 @@
 package dev.pileus.server;
 
-import dev.pileus.base.internal.ThisSystem;
-import dev.pileus.client.login.internal.OwnerOnlyDirectory;
+import dev.pileus.base.ThisSystem;
+import dev.pileus.client.login.OwnerOnlyDirectory;
 import dev.pileus.runtime.FileModes;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

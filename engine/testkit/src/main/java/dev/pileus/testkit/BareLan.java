@@ -2,7 +2,7 @@ package dev.pileus.testkit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.pileus.trust.files.DirectoryTree;
+import dev.pileus.base.DirectoryTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package dev.pileus.testkit;
 
-import dev.pileus.base.internal.Sha256;
+import dev.pileus.base.Sha256;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package dev.pileus.testkit;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.pileus.trust.files.DirectoryMounts;
-import dev.pileus.trust.files.DirectoryTree;
+import dev.pileus.base.DirectoryMounts;
+import dev.pileus.base.DirectoryTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

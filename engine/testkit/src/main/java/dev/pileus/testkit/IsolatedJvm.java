@@ -3,7 +3,7 @@ package dev.pileus.testkit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectUniqueId;
 
-import dev.pileus.trust.files.DirectoryTree;
+import dev.pileus.base.DirectoryTree;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -1,6 +1,6 @@
 package dev.pileus.testkit;
 
-import dev.pileus.base.internal.Subprocess;
+import dev.pileus.base.Subprocess;
 import dev.pileus.trust.IdentityFiles;
 import dev.pileus.trust.ServerCertificates;
 import java.io.IOException;

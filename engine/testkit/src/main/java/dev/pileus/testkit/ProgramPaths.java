@@ -1,6 +1,6 @@
 package dev.pileus.testkit;
 
-import dev.pileus.base.internal.Subprocess;
+import dev.pileus.base.Subprocess;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

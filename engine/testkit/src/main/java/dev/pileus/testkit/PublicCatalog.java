@@ -1,7 +1,7 @@
 package dev.pileus.testkit;
 
 import dev.pileus.api.Json;
-import dev.pileus.base.internal.Sha256;
+import dev.pileus.base.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

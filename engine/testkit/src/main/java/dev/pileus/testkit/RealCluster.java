@@ -4,7 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberStatus;
-import dev.pileus.trust.files.DirectoryMounts;
+import dev.pileus.base.DirectoryMounts;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package dev.pileus.testkit;
 
-import dev.pileus.base.internal.PackagedText;
+import dev.pileus.base.PackagedText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

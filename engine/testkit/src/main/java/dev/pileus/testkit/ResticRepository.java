@@ -1,8 +1,8 @@
 package dev.pileus.testkit;
 
-import dev.pileus.base.internal.DurableFiles;
-import dev.pileus.base.internal.Sha256;
-import dev.pileus.base.internal.Subprocess;
+import dev.pileus.base.DurableFiles;
+import dev.pileus.base.Sha256;
+import dev.pileus.base.Subprocess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package dev.pileus.trust;
 
-import dev.pileus.base.internal.LimitedInput;
+import dev.pileus.base.LimitedInput;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;

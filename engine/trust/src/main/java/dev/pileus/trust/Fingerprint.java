@@ -1,6 +1,6 @@
 package dev.pileus.trust;
 
-import dev.pileus.base.internal.Sha256;
+import dev.pileus.base.Sha256;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package dev.pileus.trust;
 
-import dev.pileus.base.internal.IpLiterals;
+import dev.pileus.base.IpLiterals;
 import java.net.IDN;
 import java.net.Inet4Address;
 import java.net.InetAddress;

@@ -1,6 +1,6 @@
 package dev.pileus.trust;
 
-import dev.pileus.trust.files.AtomicFile;
+import dev.pileus.base.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.pileus.trust;
 
-import dev.pileus.base.internal.LimitedInput;
-import dev.pileus.trust.files.AtomicFile;
+import dev.pileus.base.AtomicFile;
+import dev.pileus.base.LimitedInput;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringReader;

@@ -1,6 +1,6 @@
 package dev.pileus.trust;
 
-import dev.pileus.base.internal.ProcessVariables;
+import dev.pileus.base.ProcessVariables;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package dev.pileus.desktop.actions;
 
-import dev.pileus.model.internal.rights.Right;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Subject;
+import dev.pileus.model.change.Right;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.Optional;

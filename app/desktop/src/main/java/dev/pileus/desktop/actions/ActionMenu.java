@@ -2,7 +2,7 @@ package dev.pileus.desktop.actions;
 
 import dev.pileus.desktop.base.Workstation;
 import dev.pileus.desktop.theme.Icons;
-import dev.pileus.model.store.Subject;
+import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.text.Messages;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package dev.pileus.desktop.actions;
 
 import dev.pileus.desktop.base.Lifetime;
-import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.internal.planning.PlanRequest;
-import dev.pileus.model.internal.rights.Right;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Entity;
-import dev.pileus.model.store.Subject;
+import dev.pileus.desktop.theme.Widgets;
+import dev.pileus.model.change.PlanRequest;
+import dev.pileus.model.change.Right;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;

@@ -5,7 +5,7 @@ import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.Problem;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.theme.Screens;
-import dev.pileus.model.store.Subject;
+import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;

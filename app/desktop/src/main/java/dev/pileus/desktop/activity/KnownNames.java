@@ -2,7 +2,7 @@ package dev.pileus.desktop.activity;
 
 import dev.pileus.api.Certificate;
 import dev.pileus.api.Operation;
-import dev.pileus.model.operations.OperationWork;
+import dev.pileus.model.cluster.operations.OperationWork;
 import dev.pileus.model.text.Phrase;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

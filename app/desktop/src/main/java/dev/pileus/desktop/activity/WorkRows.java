@@ -1,11 +1,11 @@
 package dev.pileus.desktop.activity;
 
 import dev.pileus.desktop.activity.Activity.OngoingWork;
-import dev.pileus.model.operations.OperationWork;
-import dev.pileus.model.operations.OperationWork.OnInstance;
-import dev.pileus.model.operations.OperationWork.Verb;
-import dev.pileus.model.operations.RunningOperation;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.operations.OperationWork;
+import dev.pileus.model.cluster.operations.OperationWork.OnInstance;
+import dev.pileus.model.cluster.operations.OperationWork.Verb;
+import dev.pileus.model.cluster.operations.RunningOperation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

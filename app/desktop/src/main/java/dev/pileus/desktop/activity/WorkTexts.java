@@ -1,10 +1,10 @@
 package dev.pileus.desktop.activity;
 
 import dev.pileus.desktop.activity.Activity.OngoingWork;
-import dev.pileus.model.internal.state.OperationKind;
-import dev.pileus.model.operations.OperationWork;
-import dev.pileus.model.operations.OperationWork.OperationProgress;
-import dev.pileus.model.operations.RunningOperation;
+import dev.pileus.model.cluster.operations.OperationWork;
+import dev.pileus.model.cluster.operations.OperationWork.OperationProgress;
+import dev.pileus.model.cluster.operations.RunningOperation;
+import dev.pileus.model.cluster.state.OperationKind;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.Locale;

@@ -1,7 +1,7 @@
 package dev.pileus.desktop.base;
 
-import dev.pileus.base.internal.TerminalText;
-import dev.pileus.model.internal.text.SubstitutingWriter;
+import dev.pileus.base.TerminalText;
+import dev.pileus.model.text.SubstitutingWriter;
 
 /// Prints the window's messages for the terminal that has started it.
 public final class StandardError {

@@ -1,7 +1,7 @@
 package dev.pileus.desktop.cluster;
 
 import dev.pileus.api.Certificate;
-import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.trust.PemCertificates;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;

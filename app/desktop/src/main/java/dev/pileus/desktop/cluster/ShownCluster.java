@@ -2,10 +2,10 @@ package dev.pileus.desktop.cluster;
 
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
-import dev.pileus.model.internal.join.ExpectedMembers;
-import dev.pileus.model.join.ExpectedMember;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.join.ExpectedMembers;
+import dev.pileus.model.members.tokens.ExpectedMember;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package dev.pileus.desktop.content;
 
-import dev.pileus.model.figures.Figure;
+import dev.pileus.model.cluster.figures.Figure;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.NaturalOrder;
 import dev.pileus.model.text.Phrase;

@@ -1,10 +1,10 @@
 package dev.pileus.desktop.context;
 
-import dev.pileus.desktop.plan.Proposal;
-import dev.pileus.model.internal.planning.PlanRequest;
-import dev.pileus.model.internal.planning.Planner;
-import dev.pileus.model.internal.planning.Sources;
-import dev.pileus.model.store.ClusterImage;
+import dev.pileus.desktop.change.Proposal;
+import dev.pileus.model.change.PlanRequest;
+import dev.pileus.model.change.Planner;
+import dev.pileus.model.change.Sources;
+import dev.pileus.model.cluster.ClusterImage;
 import java.util.function.Function;
 
 /// Reads the needs of a request while its wizard is still open, so that a failure shows there.

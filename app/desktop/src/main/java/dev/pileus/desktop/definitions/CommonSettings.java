@@ -1,14 +1,14 @@
 package dev.pileus.desktop.definitions;
 
 import dev.pileus.desktop.base.Lifetime;
-import dev.pileus.desktop.config.ConfigEditor.ConfigLines;
-import dev.pileus.desktop.forms.internal.ValueInput;
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.instances.forms.ValueInput;
+import dev.pileus.desktop.resources.edits.ConfigEditor.ConfigLines;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.Note;
 import dev.pileus.model.definitions.DefinitionKeys;
-import dev.pileus.model.internal.forms.CreationForm;
-import dev.pileus.model.internal.forms.FormKey;
+import dev.pileus.model.instances.forms.CreationForm;
+import dev.pileus.model.instances.forms.FormKey;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;

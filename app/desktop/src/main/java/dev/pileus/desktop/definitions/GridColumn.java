@@ -1,6 +1,6 @@
 package dev.pileus.desktop.definitions;
 
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.definitions.ConfigOptions.ConfigOption;
 import dev.pileus.model.text.Messages;
 import javafx.scene.Node;

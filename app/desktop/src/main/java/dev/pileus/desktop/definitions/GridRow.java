@@ -2,9 +2,9 @@ package dev.pileus.desktop.definitions;
 
 import dev.pileus.api.HostDevices;
 import dev.pileus.api.HostDevices.Disk;
+import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.definitions.MemberDevices;
 import dev.pileus.model.definitions.MemberValue;
-import dev.pileus.model.store.MemberImage;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

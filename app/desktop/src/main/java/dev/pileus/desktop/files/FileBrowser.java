@@ -1,15 +1,15 @@
 package dev.pileus.desktop.files;
 
-import static dev.pileus.model.internal.instances.FileTransfer.within;
+import static dev.pileus.model.instances.files.FileTransfer.within;
 
 import dev.pileus.client.FileCalls.Entry;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
-import dev.pileus.desktop.theme.internal.FileDialogs;
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.FileDialogs;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.change.ErrorTexts;
-import dev.pileus.model.internal.files.PrivateFiles;
-import dev.pileus.model.internal.instances.FileTransfer.Downloaded;
+import dev.pileus.model.files.PrivateFiles;
+import dev.pileus.model.instances.files.FileTransfer.Downloaded;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.FileAlreadyExistsException;

@@ -1,7 +1,7 @@
 package dev.pileus.desktop.files;
 
 import dev.pileus.client.FileCalls.Entry;
-import dev.pileus.model.internal.instances.FileTransfer.Downloaded;
+import dev.pileus.model.instances.files.FileTransfer.Downloaded;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,10 +2,10 @@ package dev.pileus.desktop.fleet;
 
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
-import dev.pileus.desktop.wizards.connect.ConnectServices;
-import dev.pileus.model.internal.fleet.ClusterSummary;
-import dev.pileus.model.internal.fleet.Fleet;
-import dev.pileus.model.internal.fleet.FleetBoard;
+import dev.pileus.desktop.connections.wizard.ConnectServices;
+import dev.pileus.model.fleet.ClusterSummary;
+import dev.pileus.model.fleet.Fleet;
+import dev.pileus.model.fleet.FleetBoard;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;

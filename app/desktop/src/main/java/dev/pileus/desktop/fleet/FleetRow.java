@@ -2,10 +2,10 @@ package dev.pileus.desktop.fleet;
 
 import dev.pileus.desktop.theme.Icons;
 import dev.pileus.desktop.theme.ToneStyle;
-import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.internal.fleet.ClusterSummary;
-import dev.pileus.model.internal.fleet.FleetColumn;
-import dev.pileus.model.internal.fleet.FleetEntry;
+import dev.pileus.desktop.theme.Widgets;
+import dev.pileus.model.fleet.ClusterSummary;
+import dev.pileus.model.fleet.FleetColumn;
+import dev.pileus.model.fleet.FleetEntry;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.EnumMap;

@@ -1,11 +1,11 @@
 package dev.pileus.desktop.health;
 
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.ties.RootDisks;
+import dev.pileus.model.forecast.InstancePrediction;
+import dev.pileus.model.forecast.Quorum;
+import dev.pileus.model.health.CapacityRow;
 import dev.pileus.model.health.Headroom;
-import dev.pileus.model.health.internal.CapacityRow;
-import dev.pileus.model.internal.ties.RootDisks;
-import dev.pileus.model.plan.InstancePrediction;
-import dev.pileus.model.plan.Quorum;
-import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

@@ -1,7 +1,7 @@
 package dev.pileus.desktop.health;
 
 import dev.pileus.desktop.theme.ToneStyle;
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;

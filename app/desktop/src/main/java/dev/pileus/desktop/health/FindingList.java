@@ -1,13 +1,13 @@
 package dev.pileus.desktop.health;
 
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
+import dev.pileus.model.health.Assessment;
+import dev.pileus.model.health.CheckFinding;
+import dev.pileus.model.health.CheckFindingGroup;
+import dev.pileus.model.health.CheckId;
+import dev.pileus.model.health.GroupEvidence;
 import dev.pileus.model.health.Remedy;
 import dev.pileus.model.health.Severity;
-import dev.pileus.model.health.internal.Assessment;
-import dev.pileus.model.health.internal.CheckFinding;
-import dev.pileus.model.health.internal.CheckFindingGroup;
-import dev.pileus.model.health.internal.CheckId;
-import dev.pileus.model.health.internal.GroupEvidence;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;

@@ -2,7 +2,7 @@ package dev.pileus.desktop.health;
 
 import dev.pileus.desktop.theme.Icons;
 import dev.pileus.desktop.theme.ToneStyle;
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.text.Tone;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.pileus.desktop.health;
 
-import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.health.internal.Assessment;
-import dev.pileus.model.health.internal.CheckId;
+import dev.pileus.desktop.theme.Widgets;
+import dev.pileus.model.health.Assessment;
+import dev.pileus.model.health.CheckId;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package dev.pileus.desktop.history;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.Shell;
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.text.Messages;
 import javafx.scene.Node;
 import javafx.scene.layout.VBox;

@@ -1,9 +1,9 @@
 package dev.pileus.desktop.history;
 
-import static dev.pileus.desktop.theme.internal.Widgets.label;
+import static dev.pileus.desktop.theme.Widgets.label;
 
 import dev.pileus.desktop.theme.ToneStyle;
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.history.EntryTexts;
 import dev.pileus.model.history.RecordedEntry;
 import dev.pileus.model.text.Messages;

@@ -1,12 +1,12 @@
 package dev.pileus.desktop.history;
 
-import static dev.pileus.desktop.theme.internal.Widgets.label;
+import static dev.pileus.desktop.theme.Widgets.label;
 
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.history.EntryTexts;
 import dev.pileus.model.history.RecordedEntry;
 import dev.pileus.model.history.RecordedEntry.Gap;
-import dev.pileus.model.internal.history.WorkEntries;
+import dev.pileus.model.history.WorkEntries;
 import dev.pileus.model.text.Messages;
 import java.time.Duration;
 import java.time.Instant;

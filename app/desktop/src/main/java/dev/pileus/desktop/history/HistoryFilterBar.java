@@ -2,7 +2,7 @@ package dev.pileus.desktop.history;
 
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.Icons;
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.history.EntryTexts;
 import dev.pileus.model.history.HistorySubject.Kind;
 import dev.pileus.model.text.Messages;

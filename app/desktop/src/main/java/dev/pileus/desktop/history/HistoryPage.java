@@ -1,10 +1,10 @@
 package dev.pileus.desktop.history;
 
-import static dev.pileus.desktop.theme.internal.Widgets.label;
+import static dev.pileus.desktop.theme.Widgets.label;
 
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.Icons;
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.history.HistoryExport.Format;
 import dev.pileus.model.history.HistoryPager;
 import dev.pileus.model.history.HistoryPager.Pages;

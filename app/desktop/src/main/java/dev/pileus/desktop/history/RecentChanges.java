@@ -4,7 +4,7 @@ import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.desktop.theme.ToneStyle;
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.history.EntryTexts;
 import dev.pileus.model.history.HistoryQuery;
 import dev.pileus.model.history.HistoryRecorder.Status;

@@ -1,7 +1,7 @@
 package dev.pileus.desktop.inspector;
 
 import dev.pileus.desktop.content.Fact;
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.text.Messages;
 import java.util.List;
 import javafx.scene.Node;

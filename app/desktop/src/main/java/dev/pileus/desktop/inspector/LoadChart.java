@@ -1,8 +1,8 @@
 package dev.pileus.desktop.inspector;
 
 import dev.pileus.desktop.theme.ToneStyle;
-import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.store.MemberImage.LoadSample;
+import dev.pileus.desktop.theme.Widgets;
+import dev.pileus.model.cluster.MemberImage.LoadSample;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Tone;
 import java.time.Duration;

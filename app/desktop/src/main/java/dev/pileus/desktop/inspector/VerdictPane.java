@@ -1,14 +1,14 @@
 package dev.pileus.desktop.inspector;
 
 import dev.pileus.desktop.actions.Actions;
-import dev.pileus.desktop.plan.BriefingPane;
-import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.internal.briefing.VerdictBriefings;
-import dev.pileus.model.internal.effect.Briefing;
-import dev.pileus.model.internal.effect.Effect;
-import dev.pileus.model.internal.status.VerdictRow;
-import dev.pileus.model.plan.internal.Forecaster;
-import dev.pileus.model.store.ClusterImage;
+import dev.pileus.desktop.change.BriefingPane;
+import dev.pileus.desktop.theme.Widgets;
+import dev.pileus.model.change.Briefing;
+import dev.pileus.model.change.Effect;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.forecast.maintenance.Forecaster;
+import dev.pileus.model.forecast.status.VerdictRow;
+import dev.pileus.model.members.maintenance.VerdictBriefings;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;

@@ -4,12 +4,12 @@ import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.inspector.DetailPage.DetailTab;
 import dev.pileus.desktop.inspector.Inspector;
-import dev.pileus.desktop.settings.Settings;
+import dev.pileus.desktop.preferences.Settings;
 import dev.pileus.desktop.shell.Content;
-import dev.pileus.model.internal.rights.Right;
-import dev.pileus.model.store.Entity;
-import dev.pileus.model.store.InstanceKey;
-import dev.pileus.model.store.Subject;
+import dev.pileus.model.change.Right;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.text.Phrase;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignM;
 

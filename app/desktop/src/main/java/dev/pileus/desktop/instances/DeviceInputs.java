@@ -4,7 +4,7 @@ import dev.pileus.api.Network;
 import dev.pileus.api.Profile;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.Note;
-import dev.pileus.model.store.ClusterDefinitions;
+import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.Comparator;

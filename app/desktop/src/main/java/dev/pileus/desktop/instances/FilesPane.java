@@ -1,6 +1,6 @@
 package dev.pileus.desktop.instances;
 
-import static dev.pileus.model.internal.instances.FileTransfer.within;
+import static dev.pileus.model.instances.files.FileTransfer.within;
 
 import dev.pileus.client.FileCalls;
 import dev.pileus.desktop.base.Lifetime;
@@ -8,9 +8,9 @@ import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.base.Workstation;
 import dev.pileus.desktop.files.FileBrowser;
 import dev.pileus.desktop.files.TransferLine;
-import dev.pileus.desktop.theme.internal.FileDialogs;
-import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.internal.instances.FileTransfer;
+import dev.pileus.desktop.theme.FileDialogs;
+import dev.pileus.desktop.theme.Widgets;
+import dev.pileus.model.instances.files.FileTransfer;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.io.File;

@@ -1,10 +1,10 @@
 package dev.pileus.desktop.instances;
 
-import dev.pileus.desktop.backup.internal.BackupChooser;
+import dev.pileus.desktop.backup.BackupChooser;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
-import dev.pileus.model.internal.instances.FileTransfer;
-import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.instances.files.FileTransfer;
 import dev.pileus.model.text.Phrase;
 
 /// Connects a [FilesPane] to an instance, for its page and for the separate window.

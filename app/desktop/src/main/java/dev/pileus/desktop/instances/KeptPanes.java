@@ -1,7 +1,7 @@
 package dev.pileus.desktop.instances;
 
 import dev.pileus.desktop.base.Lifetime;
-import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.cluster.InstanceKey;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

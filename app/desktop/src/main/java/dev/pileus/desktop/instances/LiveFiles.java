@@ -2,8 +2,8 @@ package dev.pileus.desktop.instances;
 
 import dev.pileus.client.FileCalls;
 import dev.pileus.desktop.files.FileSource;
-import dev.pileus.model.internal.instances.FileTransfer;
-import dev.pileus.model.internal.instances.FileTransfer.Downloaded;
+import dev.pileus.model.instances.files.FileTransfer;
+import dev.pileus.model.instances.files.FileTransfer.Downloaded;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;

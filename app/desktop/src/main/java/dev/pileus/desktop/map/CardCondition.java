@@ -1,7 +1,7 @@
 package dev.pileus.desktop.map;
 
 import dev.pileus.desktop.theme.ToneStyle;
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
 import java.util.List;
 import javafx.scene.control.Label;
 

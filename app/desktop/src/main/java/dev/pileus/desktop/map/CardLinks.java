@@ -2,8 +2,8 @@ package dev.pileus.desktop.map;
 
 import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.cluster.ClusterStatus;
-import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.store.Entity;
+import dev.pileus.desktop.theme.Widgets;
+import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.text.Messages;
 import java.util.List;
 import java.util.function.Predicate;

@@ -1,7 +1,7 @@
 package dev.pileus.desktop.map;
 
-import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.store.InstanceKey;
+import dev.pileus.desktop.theme.Widgets;
+import dev.pileus.model.cluster.InstanceKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,14 +1,14 @@
 package dev.pileus.desktop.map;
 
 import dev.pileus.api.MemberStatus;
-import dev.pileus.model.internal.state.OwnWork;
-import dev.pileus.model.join.ExpectedMember;
-import dev.pileus.model.plan.FailureImpact;
-import dev.pileus.model.status.States;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.MemberImage;
-import dev.pileus.model.store.MemberImage.MemberLoad;
-import dev.pileus.model.store.UnreadPart;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.MemberImage.MemberLoad;
+import dev.pileus.model.cluster.UnreadPart;
+import dev.pileus.model.cluster.state.OwnWork;
+import dev.pileus.model.forecast.FailureImpact;
+import dev.pileus.model.forecast.status.States;
+import dev.pileus.model.members.tokens.ExpectedMember;
 import dev.pileus.model.text.Messages;
 import java.time.Duration;
 import java.util.ArrayList;

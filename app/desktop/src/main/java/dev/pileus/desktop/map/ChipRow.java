@@ -1,6 +1,6 @@
 package dev.pileus.desktop.map;
 
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.pileus.desktop.map;
 
-import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.store.Entity;
+import dev.pileus.desktop.theme.Widgets;
+import dev.pileus.model.cluster.Entity;
 import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
 import javafx.scene.control.Label;

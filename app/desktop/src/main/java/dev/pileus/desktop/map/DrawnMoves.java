@@ -1,11 +1,11 @@
 package dev.pileus.desktop.map;
 
-import dev.pileus.model.internal.balance.BalanceProposal;
-import dev.pileus.model.internal.balance.BalanceProposal.Memory;
-import dev.pileus.model.internal.maintenance.MaintenanceProgress;
-import dev.pileus.model.internal.maintenance.MaintenanceProgress.Transit;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.balance.BalanceProposal;
+import dev.pileus.model.balance.BalanceProposal.Memory;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.members.maintenance.MaintenanceProgress;
+import dev.pileus.model.members.maintenance.MaintenanceProgress.Transit;
 import dev.pileus.model.text.Phrase;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package dev.pileus.desktop.map;
 
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
 import javafx.scene.layout.Region;
 
 /// The row below the map that holds the maintenance tray and, during a drag, the bin for removing a

@@ -2,11 +2,11 @@ package dev.pileus.desktop.map;
 
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.actions.Actions;
-import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.internal.join.ExpectedMembers;
-import dev.pileus.model.join.ExpectedMember;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Entity;
+import dev.pileus.desktop.theme.Widgets;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.join.ExpectedMembers;
+import dev.pileus.model.members.tokens.ExpectedMember;
 import dev.pileus.model.text.Messages;
 import java.util.List;
 import javafx.scene.Node;

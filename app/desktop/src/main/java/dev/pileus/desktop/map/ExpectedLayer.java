@@ -1,6 +1,6 @@
 package dev.pileus.desktop.map;
 
-import dev.pileus.model.join.ExpectedMember;
+import dev.pileus.model.members.tokens.ExpectedMember;
 import java.util.ArrayList;
 import java.util.function.Function;
 import javafx.scene.layout.Pane;

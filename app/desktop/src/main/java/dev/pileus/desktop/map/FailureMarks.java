@@ -1,8 +1,8 @@
 package dev.pileus.desktop.map;
 
-import dev.pileus.model.plan.FailureImpact;
-import dev.pileus.model.plan.RaftOverview;
-import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.forecast.FailureImpact;
+import dev.pileus.model.forecast.RaftOverview;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;

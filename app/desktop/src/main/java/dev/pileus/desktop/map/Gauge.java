@@ -1,7 +1,7 @@
 package dev.pileus.desktop.map;
 
 import dev.pileus.desktop.theme.ToneStyle;
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;

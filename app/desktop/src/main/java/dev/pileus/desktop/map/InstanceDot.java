@@ -2,8 +2,8 @@ package dev.pileus.desktop.map;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
-import dev.pileus.model.store.InstanceKey;
-import dev.pileus.model.timeline.RecordedInstance;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.history.timeline.RecordedInstance;
 import java.util.Set;
 
 /// An instance, shown as a coloured dot on its member's card in the cluster map.

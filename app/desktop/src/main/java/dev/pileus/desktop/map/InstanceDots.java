@@ -1,6 +1,6 @@
 package dev.pileus.desktop.map;
 
-import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.EnumMap;

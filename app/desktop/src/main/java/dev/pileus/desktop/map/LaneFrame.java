@@ -1,6 +1,6 @@
 package dev.pileus.desktop.map;
 
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;

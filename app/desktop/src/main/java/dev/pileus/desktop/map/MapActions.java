@@ -1,8 +1,8 @@
 package dev.pileus.desktop.map;
 
-import dev.pileus.model.join.ExpectedMember;
-import dev.pileus.model.store.Entity;
-import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.members.tokens.ExpectedMember;
 import dev.pileus.model.text.Tone;
 import java.util.Collection;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.pileus.desktop.map;
 
-import dev.pileus.model.join.ExpectedMember;
-import dev.pileus.model.plan.FailureImpact;
+import dev.pileus.model.forecast.FailureImpact;
+import dev.pileus.model.members.tokens.ExpectedMember;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.pileus.desktop.map;
 
-import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.internal.text.LoginTexts;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.desktop.theme.Widgets;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.UnreadPart.Part;
+import dev.pileus.model.text.LoginTexts;
 import dev.pileus.model.text.Messages;
 import java.util.List;
 import javafx.beans.property.BooleanProperty;

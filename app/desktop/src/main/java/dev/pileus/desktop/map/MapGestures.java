@@ -2,8 +2,8 @@ package dev.pileus.desktop.map;
 
 import dev.pileus.desktop.map.MapActions.DropTarget;
 import dev.pileus.desktop.map.MapActions.LaneMode;
-import dev.pileus.model.store.Entity;
-import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.InstanceKey;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javafx.event.EventHandler;

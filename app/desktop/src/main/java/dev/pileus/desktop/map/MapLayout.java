@@ -1,8 +1,8 @@
 package dev.pileus.desktop.map;
 
 import dev.pileus.desktop.map.MapActions.LaneMode;
-import dev.pileus.model.join.ExpectedMember;
-import dev.pileus.model.plan.FailureImpact;
+import dev.pileus.model.forecast.FailureImpact;
+import dev.pileus.model.members.tokens.ExpectedMember;
 import dev.pileus.model.text.NaturalOrder;
 import java.util.ArrayList;
 import java.util.Collection;

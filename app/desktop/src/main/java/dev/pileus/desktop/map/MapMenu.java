@@ -3,7 +3,7 @@ package dev.pileus.desktop.map;
 import dev.pileus.desktop.actions.ActionMenu;
 import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.theme.Icons;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.text.Messages;
 import java.util.List;
 import java.util.Optional;

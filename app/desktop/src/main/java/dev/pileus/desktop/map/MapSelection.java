@@ -1,6 +1,6 @@
 package dev.pileus.desktop.map;
 
-import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.cluster.InstanceKey;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package dev.pileus.desktop.map;
 
 import dev.pileus.desktop.map.EdgeLine.Edge;
-import dev.pileus.model.join.ExpectedMember;
-import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.members.tokens.ExpectedMember;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.pileus.desktop.map;
 
-import dev.pileus.model.timeline.MapState;
-import dev.pileus.model.timeline.RecordedInstance;
-import dev.pileus.model.timeline.RecordedMember;
+import dev.pileus.model.history.timeline.MapState;
+import dev.pileus.model.history.timeline.RecordedInstance;
+import dev.pileus.model.history.timeline.RecordedMember;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,13 +1,13 @@
 package dev.pileus.desktop.map;
 
-import dev.pileus.model.internal.outage.OutageMap;
-import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.history.timeline.MapChange;
+import dev.pileus.model.history.timeline.MapDifference;
+import dev.pileus.model.history.timeline.MapState;
+import dev.pileus.model.history.timeline.RecordedInstance;
+import dev.pileus.model.repair.outage.OutageMap;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
-import dev.pileus.model.timeline.MapChange;
-import dev.pileus.model.timeline.MapDifference;
-import dev.pileus.model.timeline.MapState;
-import dev.pileus.model.timeline.RecordedInstance;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;

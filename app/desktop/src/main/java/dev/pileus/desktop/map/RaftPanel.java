@@ -1,9 +1,9 @@
 package dev.pileus.desktop.map;
 
 import dev.pileus.desktop.theme.ToneStyle;
-import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.plan.Quorum;
-import dev.pileus.model.plan.RaftOverview;
+import dev.pileus.desktop.theme.Widgets;
+import dev.pileus.model.forecast.Quorum;
+import dev.pileus.model.forecast.RaftOverview;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;

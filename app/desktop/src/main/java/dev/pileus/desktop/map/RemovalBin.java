@@ -2,7 +2,7 @@ package dev.pileus.desktop.map;
 
 import dev.pileus.desktop.map.MapActions.DragForecast;
 import dev.pileus.desktop.theme.ToneStyle;
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.text.Messages;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Label;

@@ -3,7 +3,7 @@ package dev.pileus.desktop.map;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.desktop.map.MapActions.TrayProgress;
 import dev.pileus.desktop.theme.ToneStyle;
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.Optional;

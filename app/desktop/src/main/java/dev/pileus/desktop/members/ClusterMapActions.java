@@ -1,18 +1,18 @@
 package dev.pileus.desktop.members;
 
 import dev.pileus.desktop.cluster.ShownCluster;
+import dev.pileus.desktop.join.JoinActions;
 import dev.pileus.desktop.map.MapActions;
 import dev.pileus.desktop.map.MapActions.DragForecast;
 import dev.pileus.desktop.map.MapActions.DropTarget;
 import dev.pileus.desktop.map.MapActions.LaneMode;
 import dev.pileus.desktop.map.MapActions.TrayProgress;
-import dev.pileus.desktop.members.join.JoinActions;
 import dev.pileus.desktop.shell.Shell;
-import dev.pileus.model.internal.rights.Right;
-import dev.pileus.model.join.ExpectedMember;
-import dev.pileus.model.scriptlet.ScriptletSetup;
-import dev.pileus.model.store.Entity;
-import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.change.Right;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
+import dev.pileus.model.members.tokens.ExpectedMember;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;

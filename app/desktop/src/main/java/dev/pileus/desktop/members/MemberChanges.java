@@ -1,12 +1,12 @@
 package dev.pileus.desktop.members;
 
+import dev.pileus.desktop.change.Proposal;
 import dev.pileus.desktop.context.ClusterContext;
-import dev.pileus.desktop.plan.Proposal;
-import dev.pileus.model.members.InstanceMove;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.instances.move.InstanceMove;
 import dev.pileus.model.members.MemberEdit;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.MemberRequest;
-import dev.pileus.model.store.InstanceKey;
 import java.util.List;
 import java.util.function.Supplier;
 

@@ -1,7 +1,7 @@
 package dev.pileus.desktop.repair;
 
 import dev.pileus.api.Product;
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.repair.AnsweringMembers;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
 import dev.pileus.model.repair.Diagnosis;

@@ -2,9 +2,9 @@ package dev.pileus.desktop.rolling;
 
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.wizards.WizardWorkflow;
+import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.rolling.RollingRequest;
 import dev.pileus.model.rolling.RunState;
-import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.List;

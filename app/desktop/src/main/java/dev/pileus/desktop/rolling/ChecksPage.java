@@ -1,12 +1,12 @@
 package dev.pileus.desktop.rolling;
 
 import dev.pileus.desktop.base.Lifetime;
-import dev.pileus.desktop.plan.BriefingPane;
-import dev.pileus.desktop.plan.RemarkBox;
+import dev.pileus.desktop.change.BriefingPane;
+import dev.pileus.desktop.change.RemarkBox;
 import dev.pileus.desktop.rolling.RollingWorkflow.Page;
+import dev.pileus.desktop.theme.LineCell;
 import dev.pileus.desktop.theme.TextRuler;
-import dev.pileus.desktop.theme.internal.LineCell;
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.rolling.Gate;
 import dev.pileus.model.rolling.report.PlanOutline;
 import dev.pileus.model.text.Messages;

@@ -1,9 +1,9 @@
 package dev.pileus.desktop.rolling;
 
-import dev.pileus.desktop.plan.RemarkBox;
+import dev.pileus.desktop.change.RemarkBox;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.ShellWindow;
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;

@@ -1,10 +1,10 @@
 package dev.pileus.desktop.rolling;
 
-import dev.pileus.model.internal.repair.commands.UpdateCommands;
-import dev.pileus.model.repair.HostCommands;
-import dev.pileus.model.rolling.HostAccess;
-import dev.pileus.model.rolling.HostAccess.Host;
-import dev.pileus.model.rolling.HostAccess.Way;
+import dev.pileus.model.hosts.HostAccess;
+import dev.pileus.model.hosts.HostAccess.Host;
+import dev.pileus.model.hosts.HostAccess.Way;
+import dev.pileus.model.hosts.HostCommands;
+import dev.pileus.model.hosts.UpdateCommands;
 import dev.pileus.model.rolling.HostScript;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.RollingRequest.Job;

@@ -2,11 +2,11 @@ package dev.pileus.desktop.rolling;
 
 import dev.pileus.api.ClusterMember;
 import dev.pileus.desktop.base.Lifetime;
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.Note;
-import dev.pileus.model.rolling.HostAccess.Host;
-import dev.pileus.model.rolling.HostAccess.Way;
+import dev.pileus.model.hosts.HostAccess.Host;
+import dev.pileus.model.hosts.HostAccess.Way;
 import dev.pileus.model.rolling.HostScript;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.RollingRequest;

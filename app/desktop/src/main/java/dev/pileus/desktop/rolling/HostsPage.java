@@ -1,16 +1,16 @@
 package dev.pileus.desktop.rolling;
 
 import dev.pileus.desktop.base.Lifetime;
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.desktop.wizards.Form;
-import dev.pileus.model.repair.HostCommands;
-import dev.pileus.model.rolling.HostAccess;
-import dev.pileus.model.rolling.HostAccess.Way;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.hosts.HostAccess;
+import dev.pileus.model.hosts.HostAccess.Way;
+import dev.pileus.model.hosts.HostCommands;
 import dev.pileus.model.rolling.HostScript;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.RollingRequest.Job;
 import dev.pileus.model.rolling.report.RunWords;
-import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.List;

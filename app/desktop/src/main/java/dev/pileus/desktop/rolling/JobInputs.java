@@ -1,12 +1,12 @@
 package dev.pileus.desktop.rolling;
 
-import dev.pileus.model.plan.EvacuationMode;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.rolling.RollingRequest;
 import dev.pileus.model.rolling.RollingRequest.Job;
 import dev.pileus.model.rolling.RollingRequest.Limits;
 import dev.pileus.model.rolling.RollingRequest.Pace;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.MemberImage;
 import dev.pileus.model.text.NaturalOrder;
 import java.time.Duration;
 import java.util.Comparator;

@@ -2,7 +2,7 @@ package dev.pileus.desktop.rolling;
 
 import static java.util.stream.Collectors.partitioningBy;
 
-import dev.pileus.desktop.plan.RemarkBox;
+import dev.pileus.desktop.change.RemarkBox;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;

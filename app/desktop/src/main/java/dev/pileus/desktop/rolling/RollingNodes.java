@@ -1,7 +1,7 @@
 package dev.pileus.desktop.rolling;
 
 import dev.pileus.desktop.base.Lifetime;
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;

@@ -1,9 +1,9 @@
 package dev.pileus.desktop.rolling;
 
 import dev.pileus.desktop.base.Lifetime;
-import dev.pileus.desktop.plan.RemarkBox;
+import dev.pileus.desktop.change.RemarkBox;
 import dev.pileus.desktop.rolling.RollingNodes.Slot;
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.desktop.wizards.StepsBar;
 import dev.pileus.model.rolling.RunState;
 import dev.pileus.model.rolling.report.RunSummary;

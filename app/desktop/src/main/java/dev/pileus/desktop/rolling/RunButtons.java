@@ -1,6 +1,6 @@
 package dev.pileus.desktop.rolling;
 
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.rolling.RunState;
 import dev.pileus.model.rolling.RunState.Status;
 import dev.pileus.model.rolling.report.RunSummary;

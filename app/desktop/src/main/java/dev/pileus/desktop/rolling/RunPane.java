@@ -3,7 +3,7 @@ package dev.pileus.desktop.rolling;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.rolling.RollingNodes.Slot;
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.rolling.Hold;
 import dev.pileus.model.rolling.RunState;
 import dev.pileus.model.rolling.RunState.Status;

@@ -1,7 +1,7 @@
 package dev.pileus.desktop.rolling;
 
 import dev.pileus.desktop.base.FxThread;
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.rolling.MemberRun;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.MemberRun.StepState;

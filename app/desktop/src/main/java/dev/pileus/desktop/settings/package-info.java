@@ -1,4 +1,4 @@
-/// Console settings that persist across restarts. They contain no secrets.
+/// The view of the cluster's settings and of the clients that have access to it.
 @NullMarked
 package dev.pileus.desktop.settings;
 

@@ -3,7 +3,7 @@ package dev.pileus.desktop.shell;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.ShellWindow.PaneSizes;
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.text.Messages;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.pileus.desktop.shell;
 
-import dev.pileus.base.internal.PackagedText;
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.base.PackagedText;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.text.GuidePage;
 import dev.pileus.model.text.Messages;
 import java.util.Collections;

@@ -1,6 +1,6 @@
 package dev.pileus.desktop.shell;
 
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.text.Messages;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -3,7 +3,7 @@ package dev.pileus.desktop.shell;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.Icons;
 import dev.pileus.desktop.theme.ToneStyle;
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Tone;
 import java.util.Locale;

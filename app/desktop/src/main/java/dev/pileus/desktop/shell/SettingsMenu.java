@@ -3,7 +3,7 @@ package dev.pileus.desktop.shell;
 import dev.pileus.client.ThisProgram;
 import dev.pileus.desktop.actions.ActionMenu;
 import dev.pileus.desktop.theme.Theme;
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import java.util.ArrayList;

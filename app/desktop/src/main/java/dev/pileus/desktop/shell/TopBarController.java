@@ -2,8 +2,8 @@ package dev.pileus.desktop.shell;
 
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.ToneStyle;
-import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.store.Entity;
+import dev.pileus.desktop.theme.Widgets;
+import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;

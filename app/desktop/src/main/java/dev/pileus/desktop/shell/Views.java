@@ -2,7 +2,7 @@ package dev.pileus.desktop.shell;
 
 import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.base.Lifetime;
-import dev.pileus.model.store.Subject;
+import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.text.Tone;
 import java.util.Comparator;
 import java.util.List;

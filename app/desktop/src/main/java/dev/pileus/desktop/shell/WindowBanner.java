@@ -2,7 +2,7 @@ package dev.pileus.desktop.shell;
 
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.ToneStyle;
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.text.Messages;
 import java.util.Optional;
 import javafx.beans.value.ObservableValue;

@@ -1,7 +1,7 @@
 package dev.pileus.desktop.shell;
 
 import dev.pileus.desktop.actions.Actions;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.pileus.desktop.theme;
 
-import dev.pileus.base.internal.PackagedText;
+import dev.pileus.base.PackagedText;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Workstation;
 import dev.pileus.model.text.Language;

@@ -1,6 +1,6 @@
 package dev.pileus.desktop.views;
 
-import dev.pileus.model.store.Subject;
+import dev.pileus.model.cluster.Subject;
 import java.util.function.Function;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;

@@ -1,6 +1,6 @@
 package dev.pileus.desktop.views;
 
-import dev.pileus.model.store.Subject;
+import dev.pileus.model.cluster.Subject;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;

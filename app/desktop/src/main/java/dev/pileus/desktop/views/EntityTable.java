@@ -6,7 +6,7 @@ import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.theme.TextRuler;
 import dev.pileus.desktop.views.TableController.ColumnMemory;
 import dev.pileus.desktop.views.TableController.TableFilter;
-import dev.pileus.model.store.Subject;
+import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.text.Messages;
 import java.util.Collection;
 import java.util.HashMap;

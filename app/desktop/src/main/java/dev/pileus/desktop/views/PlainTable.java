@@ -2,7 +2,7 @@ package dev.pileus.desktop.views;
 
 import dev.pileus.desktop.content.Column;
 import dev.pileus.desktop.theme.TextRuler;
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.pileus.desktop.views;
 
-import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.internal.text.LinkTexts;
-import dev.pileus.model.plan.Doubt;
-import dev.pileus.model.status.States;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.UnreadPart;
+import dev.pileus.desktop.theme.Widgets;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.UnreadPart;
+import dev.pileus.model.cluster.live.LinkTexts;
+import dev.pileus.model.forecast.Doubt;
+import dev.pileus.model.forecast.status.States;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.Optional;

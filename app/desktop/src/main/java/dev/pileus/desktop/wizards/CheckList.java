@@ -1,7 +1,7 @@
 package dev.pileus.desktop.wizards;
 
 import dev.pileus.desktop.theme.Icons;
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.pileus.desktop.wizards;
 
 import dev.pileus.desktop.base.Lifetime;
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.desktop.wizards.Form.Choice;
 import dev.pileus.model.text.Messages;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
 package dev.pileus.desktop.wizards;
 
-import dev.pileus.desktop.theme.internal.FileDialogs;
-import dev.pileus.desktop.theme.internal.Widgets;
-import dev.pileus.model.internal.exports.ArchiveTransfer;
-import dev.pileus.model.internal.files.PrivateFiles;
+import dev.pileus.desktop.theme.FileDialogs;
+import dev.pileus.desktop.theme.Widgets;
+import dev.pileus.model.archives.ArchiveTransfer;
+import dev.pileus.model.files.PrivateFiles;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;

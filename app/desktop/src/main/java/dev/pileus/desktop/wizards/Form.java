@@ -2,7 +2,7 @@ package dev.pileus.desktop.wizards;
 
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.theme.ToneStyle;
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.desktop.wizards.FactTable.Fact;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;

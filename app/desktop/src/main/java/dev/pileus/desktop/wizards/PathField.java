@@ -1,7 +1,7 @@
 package dev.pileus.desktop.wizards;
 
 import dev.pileus.desktop.base.Lifetime;
-import dev.pileus.desktop.theme.internal.FileDialogs;
+import dev.pileus.desktop.theme.FileDialogs;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.io.File;

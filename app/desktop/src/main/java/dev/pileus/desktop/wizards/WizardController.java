@@ -3,7 +3,7 @@ package dev.pileus.desktop.wizards;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.ShellWindow.DialogScroll;
-import dev.pileus.desktop.theme.internal.Widgets;
+import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.desktop.wizards.WizardWorkflow.WizardError;
 import dev.pileus.model.text.Messages;
 import java.time.Duration;

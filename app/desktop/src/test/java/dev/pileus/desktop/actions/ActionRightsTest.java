@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.client.ServerCalls.Permission;
 import dev.pileus.desktop.base.Lifetime;
-import dev.pileus.model.internal.rights.Right;
-import dev.pileus.model.internal.state.IdentityView;
-import dev.pileus.model.internal.state.Observations;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Entity;
-import dev.pileus.model.store.Subject;
+import dev.pileus.model.change.Right;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.IdentityView;
+import dev.pileus.model.cluster.Observations;
+import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;

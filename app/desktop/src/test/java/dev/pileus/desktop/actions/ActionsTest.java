@@ -3,7 +3,7 @@ package dev.pileus.desktop.actions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.desktop.base.Lifetime;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.Optional;

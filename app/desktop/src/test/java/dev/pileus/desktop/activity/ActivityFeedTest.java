@@ -3,13 +3,13 @@ package dev.pileus.desktop.activity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.desktop.activity.Activity.PastEvent;
+import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.history.EntryTexts;
 import dev.pileus.model.history.History.HistoryEntry;
 import dev.pileus.model.history.History.Occurrence;
 import dev.pileus.model.history.HistoryLine;
 import dev.pileus.model.history.HistorySubject;
 import dev.pileus.model.history.RecordedEntry;
-import dev.pileus.model.store.Trouble;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Tone;

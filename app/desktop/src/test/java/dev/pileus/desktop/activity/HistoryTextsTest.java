@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.MemberStatus;
 import dev.pileus.desktop.activity.Activity.PastEvent;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.operations.OperationWork;
 import dev.pileus.model.history.History.HistoryEntry;
 import dev.pileus.model.history.History.Occurrence;
 import dev.pileus.model.history.HistoryLine;
 import dev.pileus.model.history.HistorySubject;
 import dev.pileus.model.history.RecordedEntry;
-import dev.pileus.model.operations.OperationWork;
-import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Tone;

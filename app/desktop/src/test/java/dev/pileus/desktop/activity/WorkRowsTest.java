@@ -3,11 +3,11 @@ package dev.pileus.desktop.activity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.desktop.activity.Activity.OngoingWork;
-import dev.pileus.model.operations.OperationWork;
-import dev.pileus.model.operations.OperationWork.Verb;
-import dev.pileus.model.operations.RunningOperation;
-import dev.pileus.model.store.Entity;
-import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.operations.OperationWork;
+import dev.pileus.model.cluster.operations.OperationWork.Verb;
+import dev.pileus.model.cluster.operations.RunningOperation;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;

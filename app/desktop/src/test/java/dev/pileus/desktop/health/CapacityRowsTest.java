@@ -2,18 +2,18 @@ package dev.pileus.desktop.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.MemberImage.MemberLoad;
+import dev.pileus.model.forecast.Guest;
+import dev.pileus.model.forecast.Quorum;
+import dev.pileus.model.forecast.Scene;
+import dev.pileus.model.forecast.Software;
+import dev.pileus.model.health.Assessment;
+import dev.pileus.model.health.CapacityRow;
 import dev.pileus.model.health.DomainCapacity;
 import dev.pileus.model.health.HealthChecks;
 import dev.pileus.model.health.HealthSurvey;
-import dev.pileus.model.health.internal.Assessment;
-import dev.pileus.model.health.internal.CapacityRow;
-import dev.pileus.model.plan.Guest;
-import dev.pileus.model.plan.Quorum;
-import dev.pileus.model.plan.Scene;
-import dev.pileus.model.plan.Software;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.MemberImage;
-import dev.pileus.model.store.MemberImage.MemberLoad;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;

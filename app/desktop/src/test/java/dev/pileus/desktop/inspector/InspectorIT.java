@@ -10,7 +10,7 @@ import dev.pileus.desktop.SampleConsole;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.View;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.testkit.Slow;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.pileus.desktop.inspector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.store.MemberImage.LoadSample;
+import dev.pileus.model.cluster.MemberImage.LoadSample;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;

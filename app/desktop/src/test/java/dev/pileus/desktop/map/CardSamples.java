@@ -1,8 +1,8 @@
 package dev.pileus.desktop.map;
 
 import dev.pileus.api.MemberStatus;
-import dev.pileus.model.status.States;
-import dev.pileus.model.store.Reachability;
+import dev.pileus.model.cluster.Reachability;
+import dev.pileus.model.forecast.status.States;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Optional;

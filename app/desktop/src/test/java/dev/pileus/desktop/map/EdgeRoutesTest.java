@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.desktop.map.EdgeLine.Edge;
 import dev.pileus.desktop.map.MapActions.LaneMode;
-import dev.pileus.model.join.ExpectedMember;
+import dev.pileus.model.members.tokens.ExpectedMember;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

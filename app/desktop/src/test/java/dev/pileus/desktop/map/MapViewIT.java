@@ -14,7 +14,7 @@ import dev.pileus.desktop.map.MapActions.LaneMode;
 import dev.pileus.desktop.theme.Look;
 import dev.pileus.desktop.theme.Screens;
 import dev.pileus.desktop.theme.Theme;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;

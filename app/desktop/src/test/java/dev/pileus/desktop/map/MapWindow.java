@@ -8,7 +8,7 @@ import dev.pileus.desktop.map.MapActions.LaneMode;
 import dev.pileus.desktop.theme.Look;
 import dev.pileus.desktop.theme.Screens;
 import dev.pileus.desktop.theme.Theme;
-import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import java.util.List;

@@ -3,9 +3,9 @@ package dev.pileus.desktop.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.desktop.SampleCluster;
-import dev.pileus.model.plan.EvacuationPlan;
-import dev.pileus.model.plan.internal.ReleasedForecasts;
-import dev.pileus.model.scriptlet.ScriptletSetup;
+import dev.pileus.model.forecast.maintenance.EvacuationPlan;
+import dev.pileus.model.forecast.maintenance.ReleasedForecasts;
+import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import java.time.Clock;

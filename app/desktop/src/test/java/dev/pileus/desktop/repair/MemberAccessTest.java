@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.HostAddress;
-import dev.pileus.model.connections.internal.Route;
-import dev.pileus.model.internal.repair.HostRoute;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.connections.Route;
+import dev.pileus.model.hosts.HostAccess;
+import dev.pileus.model.hosts.HostRoute;
+import dev.pileus.model.hosts.HostSettings;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
-import dev.pileus.model.rolling.HostAccess;
-import dev.pileus.model.rolling.internal.HostSettings;
-import dev.pileus.model.store.ClusterImage;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -11,7 +11,7 @@ import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.desktop.theme.Theme;
-import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;

@@ -1,16 +1,16 @@
 package dev.pileus.desktop.rolling;
 
-import dev.pileus.model.repair.HostCommands;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Subscription;
+import dev.pileus.model.hosts.HostAccess;
+import dev.pileus.model.hosts.HostCommands;
 import dev.pileus.model.rolling.Hold;
-import dev.pileus.model.rolling.HostAccess;
 import dev.pileus.model.rolling.RollingControl;
 import dev.pileus.model.rolling.RollingPlan;
 import dev.pileus.model.rolling.RollingRequest;
 import dev.pileus.model.rolling.RunMarker;
 import dev.pileus.model.rolling.RunState;
 import dev.pileus.model.rolling.VersionBoard;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Subscription;
 import dev.pileus.model.text.Remark;
 import java.util.List;
 import java.util.Optional;

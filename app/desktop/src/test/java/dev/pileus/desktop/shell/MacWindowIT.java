@@ -9,7 +9,7 @@ import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Workstation;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.desktop.Desktop;
 import dev.pileus.desktop.SampleConsole;
 import dev.pileus.desktop.base.FxThread;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import dev.pileus.testkit.Slow;

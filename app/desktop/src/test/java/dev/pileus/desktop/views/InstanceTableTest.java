@@ -3,10 +3,10 @@ package dev.pileus.desktop.views;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.StatusCode;
-import dev.pileus.model.figures.UsageLog;
-import dev.pileus.model.plan.Guest;
-import dev.pileus.model.plan.Scene;
-import dev.pileus.model.plan.Software;
+import dev.pileus.model.cluster.figures.UsageLog;
+import dev.pileus.model.forecast.Guest;
+import dev.pileus.model.forecast.Scene;
+import dev.pileus.model.forecast.Software;
 import java.time.InstantSource;
 import org.junit.jupiter.api.Test;
 

@@ -10,7 +10,7 @@ import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.CountBadge;
 import dev.pileus.desktop.shell.View;
-import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
 import java.util.stream.Stream;

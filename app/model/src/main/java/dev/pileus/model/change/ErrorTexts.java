@@ -2,9 +2,9 @@ package dev.pileus.model.change;
 
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
-import dev.pileus.client.internal.sftp.FileOverwrite;
-import dev.pileus.model.internal.text.LoginTexts;
-import dev.pileus.model.internal.text.OversizeTexts;
+import dev.pileus.client.sftp.FileOverwrite;
+import dev.pileus.model.text.LoginTexts;
+import dev.pileus.model.text.OversizeTexts;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.InvalidPathException;
 import java.util.Objects;

@@ -1,12 +1,10 @@
 package dev.pileus.model.change;
 
 import dev.pileus.model.change.PlannedChange.Outcome;
-import dev.pileus.model.change.internal.HostChange;
-import dev.pileus.model.connections.internal.WorkEvents.WorkEvent;
-import dev.pileus.model.internal.readback.ResultFinding;
-import dev.pileus.model.internal.readback.ResultFinding.Kind;
-import dev.pileus.model.internal.readback.ResultReport;
-import dev.pileus.model.internal.steps.RunResult;
+import dev.pileus.model.change.readback.ResultFinding;
+import dev.pileus.model.change.readback.ResultFinding.Kind;
+import dev.pileus.model.change.readback.ResultReport;
+import dev.pileus.model.connections.WorkEvents.WorkEvent;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.Optional;

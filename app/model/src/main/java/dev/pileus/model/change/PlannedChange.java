@@ -1,8 +1,7 @@
 package dev.pileus.model.change;
 
 import dev.pileus.model.change.PlanSheet.State;
-import dev.pileus.model.change.internal.DataIdentity;
-import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;

@@ -1,8 +1,8 @@
 package dev.pileus.model.connections;
 
-import dev.pileus.api.internal.TextEncoding;
-import dev.pileus.base.internal.LimitedInput;
-import dev.pileus.model.internal.calls.Reads;
+import dev.pileus.api.TextEncoding;
+import dev.pileus.base.LimitedInput;
+import dev.pileus.model.cluster.Reads;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.IdentityException;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.pileus.model.connections;
 
-import dev.pileus.base.internal.ProcessVariables;
+import dev.pileus.base.ProcessVariables;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;

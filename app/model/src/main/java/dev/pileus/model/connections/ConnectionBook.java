@@ -1,12 +1,11 @@
 package dev.pileus.model.connections;
 
-import dev.pileus.base.internal.LimitedInput;
+import dev.pileus.base.AtomicFile;
+import dev.pileus.base.LimitedInput;
 import dev.pileus.client.Endpoint;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
-import dev.pileus.model.connections.internal.Route;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.Fingerprint;
-import dev.pileus.trust.files.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,7 @@
 package dev.pileus.model.connections;
 
 import dev.pileus.client.Endpoint;
-import dev.pileus.client.internal.route.RemoteSocket;
-import dev.pileus.model.connections.internal.Route;
-import dev.pileus.model.internal.connections.DefaultClusterName;
-import dev.pileus.model.internal.connections.SandboxServers;
+import dev.pileus.client.route.RemoteSocket;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.stream.Collectors;

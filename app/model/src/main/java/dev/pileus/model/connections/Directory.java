@@ -6,7 +6,6 @@ import dev.pileus.client.remotes.FoundRemotes.ConfigProblem;
 import dev.pileus.client.remotes.Remote;
 import dev.pileus.client.remotes.Remote.Authentication;
 import dev.pileus.model.connections.Resolution.Origin;
-import dev.pileus.model.connections.internal.Route;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.Authority;
 import dev.pileus.trust.Fingerprint;

@@ -4,7 +4,6 @@ import dev.pileus.api.Json;
 import dev.pileus.client.ClientSettings;
 import dev.pileus.client.ProxySettings;
 import dev.pileus.client.ServerClient;
-import dev.pileus.model.connections.internal.Route;
 import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.PemCertificates;
 import java.nio.file.Path;

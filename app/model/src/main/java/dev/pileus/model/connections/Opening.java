@@ -1,8 +1,8 @@
 package dev.pileus.model.connections;
 
 import dev.pileus.api.Server;
-import dev.pileus.model.server.Capabilities;
-import dev.pileus.model.store.Trouble;
+import dev.pileus.model.cluster.Trouble;
+import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.IdentityException;

@@ -1,10 +1,9 @@
 package dev.pileus.model.connections;
 
-import dev.pileus.base.internal.ShellWords;
+import dev.pileus.base.ShellWords;
 import dev.pileus.client.remotes.FoundRemotes.ConfigProblem;
-import dev.pileus.model.internal.connections.Troubles;
-import dev.pileus.model.internal.text.LoginTexts;
-import dev.pileus.model.store.Trouble;
+import dev.pileus.model.cluster.Trouble;
+import dev.pileus.model.text.LoginTexts;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.Fingerprint;

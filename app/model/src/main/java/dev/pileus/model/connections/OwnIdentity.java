@@ -1,7 +1,7 @@
 package dev.pileus.model.connections;
 
-import dev.pileus.base.internal.LimitedInput;
-import dev.pileus.base.internal.ProcessVariables;
+import dev.pileus.base.LimitedInput;
+import dev.pileus.base.ProcessVariables;
 import dev.pileus.trust.ClientCertificates;
 import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.IdentityFiles;

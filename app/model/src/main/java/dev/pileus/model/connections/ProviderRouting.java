@@ -2,8 +2,7 @@ package dev.pileus.model.connections;
 
 import dev.pileus.client.HostAddress;
 import dev.pileus.client.ProxySettings;
-import dev.pileus.client.login.internal.ProviderClient;
-import dev.pileus.model.connections.internal.Route;
+import dev.pileus.client.login.ProviderClient;
 import java.util.List;
 import java.util.stream.Stream;
 import okhttp3.HttpUrl;

@@ -3,7 +3,6 @@ package dev.pileus.model.connections;
 import dev.pileus.api.InvalidTokenException;
 import dev.pileus.api.TrustToken;
 import dev.pileus.client.Endpoint;
-import dev.pileus.model.connections.internal.Route;
 import dev.pileus.trust.Fingerprint;
 import java.time.Instant;
 import java.util.List;

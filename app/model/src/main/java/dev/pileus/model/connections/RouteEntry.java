@@ -1,6 +1,5 @@
 package dev.pileus.model.connections;
 
-import dev.pileus.model.connections.internal.Route;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.pileus.model.definitions;
 
-import dev.pileus.base.internal.Sizes;
+import dev.pileus.base.Sizes;
 
 /// Validates the sizes of pools and volumes.
 public final class ByteSizes {

@@ -3,7 +3,7 @@ package dev.pileus.model.definitions;
 import static java.util.Map.entry;
 
 import dev.pileus.api.ConfigKeys;
-import dev.pileus.base.internal.Subnet;
+import dev.pileus.base.Subnet;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

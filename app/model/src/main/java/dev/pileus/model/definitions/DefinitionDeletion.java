@@ -1,16 +1,16 @@
 package dev.pileus.model.definitions;
 
+import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.Step;
-import dev.pileus.model.change.internal.DataIdentity;
-import dev.pileus.model.internal.definitions.ResourceDeletion;
-import dev.pileus.model.internal.resource.EntityKind;
-import dev.pileus.model.internal.resource.KindReview;
-import dev.pileus.model.internal.resource.ResourceKinds;
-import dev.pileus.model.plan.StockCommands;
-import dev.pileus.model.store.ClusterDefinitions;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.cluster.ClusterDefinitions;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.forecast.StockCommands;
+import dev.pileus.model.resources.EntityKind;
+import dev.pileus.model.resources.KindReview;
+import dev.pileus.model.resources.ResourceKinds;
+import dev.pileus.model.resources.edits.ResourceDeletion;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.LinkedHashMap;

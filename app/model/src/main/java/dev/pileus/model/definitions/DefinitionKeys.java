@@ -1,9 +1,9 @@
 package dev.pileus.model.definitions;
 
 import dev.pileus.api.ConfigKeys;
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.definitions.ConfigOptions.ConfigOption;
 import dev.pileus.model.definitions.DefinitionRequest.Kind;
-import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

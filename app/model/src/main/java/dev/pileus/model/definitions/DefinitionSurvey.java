@@ -1,12 +1,12 @@
 package dev.pileus.model.definitions;
 
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.Reads;
 import dev.pileus.model.definitions.DefinitionRequest.Kind;
 import dev.pileus.model.definitions.DefinitionRequest.Presence;
 import dev.pileus.model.definitions.DefinitionRequest.Share;
-import dev.pileus.model.internal.calls.Reads;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.MemberImage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

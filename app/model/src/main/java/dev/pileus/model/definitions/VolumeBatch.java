@@ -1,8 +1,8 @@
 package dev.pileus.model.definitions;
 
+import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.StepPlan;
-import dev.pileus.model.change.internal.DataIdentity;
-import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.List;

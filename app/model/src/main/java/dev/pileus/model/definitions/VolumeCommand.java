@@ -1,7 +1,7 @@
 package dev.pileus.model.definitions;
 
 import dev.pileus.model.definitions.VolumeChange.Kind;
-import dev.pileus.model.plan.StockCommand;
+import dev.pileus.model.forecast.StockCommand;
 
 /// Builds the `incus` or `lxc` command that is equivalent to an operation on a custom volume.
 record VolumeCommand(VolumeChange change) {

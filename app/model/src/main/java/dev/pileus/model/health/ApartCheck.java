@@ -1,9 +1,9 @@
 package dev.pileus.model.health;
 
-import dev.pileus.model.internal.apart.ApartBreaks;
-import dev.pileus.model.internal.state.ApartRules;
-import dev.pileus.model.internal.state.PlacementGroups;
-import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.cluster.UnreadPart.Part;
+import dev.pileus.model.cluster.state.ApartRules;
+import dev.pileus.model.cluster.state.PlacementGroups;
+import dev.pileus.model.instances.apart.ApartBreaks;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 

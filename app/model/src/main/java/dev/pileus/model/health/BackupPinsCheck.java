@@ -1,8 +1,8 @@
 package dev.pileus.model.health;
 
-import dev.pileus.model.internal.state.StoredBackups;
-import dev.pileus.model.store.InstanceKey;
-import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.UnreadPart.Part;
+import dev.pileus.model.cluster.state.StoredBackups;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 

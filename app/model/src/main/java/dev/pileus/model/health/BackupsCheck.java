@@ -1,10 +1,10 @@
 package dev.pileus.model.health;
 
-import dev.pileus.model.change.internal.DataIdentity;
-import dev.pileus.model.internal.backup.job.BackupSetup;
-import dev.pileus.model.internal.backup.job.BackupStatus;
-import dev.pileus.model.internal.backup.job.RecordedRun;
-import dev.pileus.model.internal.backup.job.ScheduleStates;
+import dev.pileus.model.backup.job.BackupSetup;
+import dev.pileus.model.backup.job.BackupStatus;
+import dev.pileus.model.backup.job.RecordedRun;
+import dev.pileus.model.backup.job.ScheduleStates;
+import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.stream.Stream;

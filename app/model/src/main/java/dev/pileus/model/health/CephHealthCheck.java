@@ -1,8 +1,8 @@
 package dev.pileus.model.health;
 
 import dev.pileus.cloud.CephStatus;
-import dev.pileus.model.store.Entity;
-import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.text.NoticeWords;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;

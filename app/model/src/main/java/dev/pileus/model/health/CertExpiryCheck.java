@@ -1,7 +1,7 @@
 package dev.pileus.model.health;
 
-import dev.pileus.model.internal.state.MemberCertificates;
-import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.cluster.UnreadPart.Part;
+import dev.pileus.model.cluster.state.MemberCertificates;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.PemCertificates;
 import java.security.cert.CertificateException;

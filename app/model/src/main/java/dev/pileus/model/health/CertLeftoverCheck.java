@@ -1,12 +1,12 @@
 package dev.pileus.model.health;
 
 import dev.pileus.api.Certificate;
-import dev.pileus.model.internal.state.JoinTimes;
-import dev.pileus.model.internal.state.MemberCertificates;
-import dev.pileus.model.join.JoinPlacement;
+import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.UnreadPart.Part;
+import dev.pileus.model.cluster.state.JoinTimes;
+import dev.pileus.model.cluster.state.MemberCertificates;
+import dev.pileus.model.members.tokens.JoinPlacement;
 import dev.pileus.model.request.ClusterRequest;
-import dev.pileus.model.store.MemberImage;
-import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
 import java.time.Instant;
 import java.util.List;

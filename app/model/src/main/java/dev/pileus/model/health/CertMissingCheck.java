@@ -1,8 +1,8 @@
 package dev.pileus.model.health;
 
 import dev.pileus.api.Certificate;
-import dev.pileus.model.internal.state.MemberCertificates;
-import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.cluster.UnreadPart.Part;
+import dev.pileus.model.cluster.state.MemberCertificates;
 import dev.pileus.model.text.Phrase;
 
 /// Finds members without a trusted `server` certificate, whose requests the others refuse.

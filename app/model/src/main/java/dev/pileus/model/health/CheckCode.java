@@ -1,6 +1,5 @@
 package dev.pileus.model.health;
 
-import dev.pileus.model.health.internal.CheckId;
 import dev.pileus.model.text.Phrase;
 
 /// The health checks. The names are stable: scripts and stored mutes use them. The results of a

@@ -1,7 +1,6 @@
 package dev.pileus.model.health;
 
-import dev.pileus.model.health.internal.CheckId;
-import dev.pileus.model.services.internal.HostServices;
+import dev.pileus.model.hosts.services.HostServices;
 import java.util.List;
 
 /// Lists the health checks in the order of their reference page. A check keeps no state.

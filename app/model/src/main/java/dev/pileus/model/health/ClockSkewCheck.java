@@ -1,7 +1,7 @@
 package dev.pileus.model.health;
 
-import dev.pileus.model.store.Entity;
-import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.HashSet;

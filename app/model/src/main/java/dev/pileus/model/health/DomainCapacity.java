@@ -1,16 +1,15 @@
 package dev.pileus.model.health;
 
-import dev.pileus.model.health.internal.CapacityRow;
-import dev.pileus.model.plan.Doubt;
-import dev.pileus.model.plan.FailureImpact;
-import dev.pileus.model.plan.Quorum;
-import dev.pileus.model.plan.internal.ServiceDoubts;
-import dev.pileus.model.services.internal.HostServices;
-import dev.pileus.model.services.internal.ServiceAnswer;
-import dev.pileus.model.status.DoubtTexts;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.MemberImage;
-import dev.pileus.model.store.MemberImage.MemberLoad;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.MemberImage.MemberLoad;
+import dev.pileus.model.forecast.Doubt;
+import dev.pileus.model.forecast.FailureImpact;
+import dev.pileus.model.forecast.Quorum;
+import dev.pileus.model.forecast.ServiceDoubts;
+import dev.pileus.model.forecast.status.DoubtTexts;
+import dev.pileus.model.hosts.services.HostServices;
+import dev.pileus.model.hosts.services.ServiceAnswer;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

@@ -1,9 +1,9 @@
 package dev.pileus.model.health;
 
-import dev.pileus.model.internal.state.OwnWork;
-import dev.pileus.model.plan.Doubt;
-import dev.pileus.model.status.DoubtTexts;
-import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.state.OwnWork;
+import dev.pileus.model.forecast.Doubt;
+import dev.pileus.model.forecast.status.DoubtTexts;
 import dev.pileus.model.text.Phrase;
 
 /// Warns if the cluster database has fewer than three voters.

@@ -1,7 +1,5 @@
 package dev.pileus.model.health;
 
-import dev.pileus.model.health.internal.CheckFinding;
-import dev.pileus.model.health.internal.CheckFindingGroup;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package dev.pileus.model.health;
 
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import java.util.Collection;
 import java.util.List;

@@ -1,13 +1,10 @@
 package dev.pileus.model.health;
 
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.UnreadPart.Part;
+import dev.pileus.model.cluster.live.FreshImage;
 import dev.pileus.model.connections.ClusterConnection;
-import dev.pileus.model.health.internal.Assessment;
-import dev.pileus.model.health.internal.CheckFinding;
-import dev.pileus.model.health.internal.CheckId;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.FreshImage;
-import dev.pileus.model.store.UnreadPart.Part;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

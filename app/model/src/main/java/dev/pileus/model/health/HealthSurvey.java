@@ -1,9 +1,9 @@
 package dev.pileus.model.health;
 
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.InstanceKey;
-import dev.pileus.model.store.Link;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.Link;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collections;

@@ -2,11 +2,10 @@ package dev.pileus.model.health;
 
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.ErrorTexts;
-import dev.pileus.model.health.internal.HealthState;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Link;
-import dev.pileus.model.store.MemberImage;
-import dev.pileus.model.store.Repeater;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Link;
+import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.Repeater;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.time.InstantSource;

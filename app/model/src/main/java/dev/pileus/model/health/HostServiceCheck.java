@@ -1,9 +1,9 @@
 package dev.pileus.model.health;
 
-import dev.pileus.model.services.internal.HostService;
-import dev.pileus.model.services.internal.HostServices;
-import dev.pileus.model.services.internal.ServiceAnswer;
-import dev.pileus.model.store.UnreadPart;
+import dev.pileus.model.cluster.UnreadPart;
+import dev.pileus.model.hosts.services.HostService;
+import dev.pileus.model.hosts.services.HostServices;
+import dev.pileus.model.hosts.services.ServiceAnswer;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package dev.pileus.model.health;
 
 import dev.pileus.api.Instance;
-import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.cluster.ClusterImage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

@@ -1,15 +1,15 @@
 package dev.pileus.model.health;
 
 import dev.pileus.api.Instance;
+import dev.pileus.model.change.power.PauseMark;
+import dev.pileus.model.change.power.PauseMark.Work;
+import dev.pileus.model.change.power.StopMarks;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.UnreadPart.Part;
+import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.instances.PowerChange.Power;
-import dev.pileus.model.internal.backup.pause.PauseMark;
-import dev.pileus.model.internal.backup.pause.PauseMark.Work;
-import dev.pileus.model.internal.backup.pause.StopMarks;
-import dev.pileus.model.plan.Doubt;
 import dev.pileus.model.request.InstanceRequest;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.InstanceKey;
-import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package dev.pileus.model.health;
 
 import dev.pileus.api.MemberStatus;
-import dev.pileus.model.plan.Doubt;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.text.Phrase;
 
 /// Finds members that the cluster lists as Offline.

@@ -1,10 +1,10 @@
 package dev.pileus.model.health;
 
 import dev.pileus.api.MemberStatus;
-import dev.pileus.model.plan.Doubt;
-import dev.pileus.model.status.DoubtTexts;
-import dev.pileus.model.store.MemberImage;
-import dev.pileus.model.store.Reachability;
+import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.Reachability;
+import dev.pileus.model.forecast.Doubt;
+import dev.pileus.model.forecast.status.DoubtTexts;
 import dev.pileus.model.text.Phrase;
 import java.util.Locale;
 

@@ -1,6 +1,5 @@
 package dev.pileus.model.health;
 
-import dev.pileus.model.health.internal.CheckFinding;
 import java.time.Instant;
 
 /// A stored entry that hides one health finding for a period.

@@ -1,9 +1,9 @@
 package dev.pileus.model.health;
 
 import dev.pileus.api.Json;
-import dev.pileus.base.internal.LimitedInput;
+import dev.pileus.base.AtomicFile;
+import dev.pileus.base.LimitedInput;
 import dev.pileus.model.connections.DamagedFiles;
-import dev.pileus.trust.files.AtomicFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

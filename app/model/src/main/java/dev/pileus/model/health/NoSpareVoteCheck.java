@@ -1,14 +1,14 @@
 package dev.pileus.model.health;
 
-import dev.pileus.model.internal.state.OutageFacts;
-import dev.pileus.model.internal.state.OwnWork;
-import dev.pileus.model.plan.Doubt;
-import dev.pileus.model.plan.Quorum;
-import dev.pileus.model.status.DoubtTexts;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Entity;
-import dev.pileus.model.store.Link;
-import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.Link;
+import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.state.OutageFacts;
+import dev.pileus.model.cluster.state.OwnWork;
+import dev.pileus.model.forecast.Doubt;
+import dev.pileus.model.forecast.Quorum;
+import dev.pileus.model.forecast.status.DoubtTexts;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package dev.pileus.model.health;
 
 import dev.pileus.api.Instance;
-import dev.pileus.model.plan.EligibleMembers;
-import dev.pileus.model.plan.InstancePrediction;
-import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.cluster.UnreadPart.Part;
+import dev.pileus.model.forecast.EligibleMembers;
+import dev.pileus.model.forecast.InstancePrediction;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 

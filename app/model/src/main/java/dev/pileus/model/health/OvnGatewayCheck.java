@@ -1,8 +1,8 @@
 package dev.pileus.model.health;
 
-import dev.pileus.model.internal.state.OvnStates;
-import dev.pileus.model.services.internal.UplinkGateways;
-import dev.pileus.model.store.UnreadPart;
+import dev.pileus.model.cluster.UnreadPart;
+import dev.pileus.model.cluster.state.OvnStates;
+import dev.pileus.model.hosts.services.UplinkGateways;
 import dev.pileus.model.text.Phrase;
 import java.util.Map;
 import java.util.Set;

@@ -3,9 +3,9 @@ package dev.pileus.model.health;
 import dev.pileus.api.MemberState.PoolUsage;
 import dev.pileus.api.MemberState.Usage;
 import dev.pileus.api.StoragePool;
-import dev.pileus.model.store.Entity;
-import dev.pileus.model.store.MemberImage;
-import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
 import java.util.Optional;
 

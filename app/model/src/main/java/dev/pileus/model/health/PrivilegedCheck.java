@@ -1,7 +1,7 @@
 package dev.pileus.model.health;
 
 import dev.pileus.api.Flags;
-import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
 
 /// Finds containers with `security.privileged`, in which root is also root on the host.

@@ -1,8 +1,5 @@
 package dev.pileus.model.health;
 
-import dev.pileus.model.health.internal.Assessment;
-import dev.pileus.model.health.internal.CheckFinding;
-import dev.pileus.model.health.internal.CheckId;
 import dev.pileus.model.text.Phrase;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;

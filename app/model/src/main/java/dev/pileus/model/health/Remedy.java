@@ -1,8 +1,8 @@
 package dev.pileus.model.health;
 
 import dev.pileus.api.Instance;
+import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.request.ChangeRequest;
-import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Phrase;
 import java.util.Locale;
 

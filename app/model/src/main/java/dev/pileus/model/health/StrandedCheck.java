@@ -1,10 +1,10 @@
 package dev.pileus.model.health;
 
 import dev.pileus.api.Instance;
-import dev.pileus.model.plan.LeftoverInstances;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.UnreadPart.Part;
+import dev.pileus.model.forecast.maintenance.LeftoverInstances;
 import dev.pileus.model.request.InstanceRequest;
-import dev.pileus.model.store.InstanceKey;
-import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
 
 /// Finds instances that are still where an evacuation moved them, although their original member is

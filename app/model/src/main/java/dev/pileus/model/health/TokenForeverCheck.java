@@ -2,9 +2,9 @@ package dev.pileus.model.health;
 
 import dev.pileus.api.TrustToken;
 import dev.pileus.client.CertificateCalls;
+import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.request.AccessRequest;
 import dev.pileus.model.settings.SettingRisks;
-import dev.pileus.model.store.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;

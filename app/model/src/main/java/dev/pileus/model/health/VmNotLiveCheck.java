@@ -3,7 +3,7 @@ package dev.pileus.model.health;
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Network;
-import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.pileus.model.health;
 
 import dev.pileus.api.MemberRole;
-import dev.pileus.model.plan.Quorum;
-import dev.pileus.model.store.Entity;
-import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Optional;

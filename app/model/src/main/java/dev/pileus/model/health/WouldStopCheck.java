@@ -1,10 +1,10 @@
 package dev.pileus.model.health;
 
-import dev.pileus.model.plan.InstancePrediction;
-import dev.pileus.model.plan.Reason;
-import dev.pileus.model.status.MobilityTexts;
-import dev.pileus.model.store.InstanceKey;
-import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.UnreadPart.Part;
+import dev.pileus.model.forecast.InstancePrediction;
+import dev.pileus.model.forecast.Reason;
+import dev.pileus.model.forecast.status.MobilityTexts;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.pileus.model.history;
 
-import dev.pileus.model.internal.text.SecretFilter;
-import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.text.SecretFilter;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.pileus.model.history;
 
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.live.LiveCluster;
 import dev.pileus.model.connections.ClusterConnection;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.LiveCluster;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,7 @@
 package dev.pileus.model.history;
 
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.live.LinkTexts;
 import dev.pileus.model.history.HistorySubject.Kind;
 import dev.pileus.model.history.RecordedEntry.FailedOperation;
 import dev.pileus.model.history.RecordedEntry.Gap;
@@ -9,11 +11,7 @@ import dev.pileus.model.history.RecordedEntry.Observed;
 import dev.pileus.model.history.RecordedEntry.Reported;
 import dev.pileus.model.history.RecordedEntry.StatusChange;
 import dev.pileus.model.history.RecordedEntry.ValueChange;
-import dev.pileus.model.internal.history.UnnamedVolumes;
-import dev.pileus.model.internal.history.WorkEntries;
-import dev.pileus.model.internal.text.LinkTexts;
-import dev.pileus.model.internal.text.LoginTexts;
-import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.LoginTexts;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.pileus.model.history;
 
-import dev.pileus.model.internal.resource.ResourceKind;
-import dev.pileus.model.internal.resource.ResourceKinds;
-import dev.pileus.model.internal.state.RunProgress;
-import dev.pileus.model.internal.text.SecretFilter;
+import dev.pileus.model.cluster.state.RunProgress;
+import dev.pileus.model.resources.ResourceKind;
+import dev.pileus.model.resources.ResourceKinds;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.SecretFilter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,10 +1,9 @@
 package dev.pileus.model.history;
 
 import dev.pileus.api.Json;
-import dev.pileus.base.internal.DurableFiles;
+import dev.pileus.base.DurableFiles;
 import dev.pileus.model.history.RecordedEntry.Gap;
 import dev.pileus.model.history.RecordedEntry.ValueChange;
-import dev.pileus.model.internal.history.WorkEntries;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Tone;
 import java.io.IOException;

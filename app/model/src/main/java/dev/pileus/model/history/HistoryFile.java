@@ -1,9 +1,9 @@
 package dev.pileus.model.history;
 
+import dev.pileus.base.AtomicFile;
 import dev.pileus.model.connections.DamagedFiles;
 import dev.pileus.model.history.HistoryFault.Kind;
 import dev.pileus.model.history.HistoryStore.Read;
-import dev.pileus.trust.files.AtomicFile;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.FileSystemException;

@@ -1,12 +1,12 @@
 package dev.pileus.model.history;
 
 import dev.pileus.api.Certificate;
-import dev.pileus.base.internal.LimitedInput;
-import dev.pileus.base.internal.Sha256;
+import dev.pileus.base.AtomicFile;
+import dev.pileus.base.LimitedInput;
+import dev.pileus.base.Sha256;
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.SavedConnection;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.trust.files.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.pileus.model.history;
 
 import dev.pileus.api.Event;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.LiveCluster;
-import dev.pileus.model.store.Subscription;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Subscription;
+import dev.pileus.model.cluster.live.LiveCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package dev.pileus.model.history;
 
-import dev.pileus.model.internal.resource.CollectionKind;
-import dev.pileus.model.internal.resource.ResourceKinds;
-import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.resources.CollectionKind;
+import dev.pileus.model.resources.ResourceKinds;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLDecoder;

@@ -1,7 +1,7 @@
 package dev.pileus.model.history;
 
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.ClusterUpdate;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.ClusterUpdate;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;

@@ -1,13 +1,13 @@
 package dev.pileus.model.history;
 
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Link;
+import dev.pileus.model.files.WriterLock;
 import dev.pileus.model.history.HistoryFault.Kind;
 import dev.pileus.model.history.HistoryRecorder.Heard;
 import dev.pileus.model.history.HistoryRecorder.State;
 import dev.pileus.model.history.HistoryRecorder.Status;
 import dev.pileus.model.history.RecordedPeriod.Ending;
-import dev.pileus.model.internal.files.WriterLock;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Link;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;

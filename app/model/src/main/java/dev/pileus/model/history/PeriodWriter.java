@@ -1,17 +1,16 @@
 package dev.pileus.model.history;
 
+import dev.pileus.model.cluster.ClusterDelta;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.ClusterUpdate;
+import dev.pileus.model.cluster.Link;
+import dev.pileus.model.cluster.state.OwnWork;
 import dev.pileus.model.history.HistoryRecorder.Heard;
 import dev.pileus.model.history.HistorySubject.Kind;
 import dev.pileus.model.history.RecordedEntry.Gap;
 import dev.pileus.model.history.RecordedEntry.ValueChange;
 import dev.pileus.model.history.RecordedPeriod.Ending;
-import dev.pileus.model.internal.history.WorkEntries;
-import dev.pileus.model.internal.state.OwnWork;
-import dev.pileus.model.internal.text.SecretFilter;
-import dev.pileus.model.store.ClusterDelta;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.ClusterUpdate;
-import dev.pileus.model.store.Link;
+import dev.pileus.model.text.SecretFilter;
 import dev.pileus.model.text.Tone;
 import java.sql.Connection;
 import java.sql.SQLException;

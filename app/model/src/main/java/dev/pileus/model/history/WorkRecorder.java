@@ -1,10 +1,9 @@
 package dev.pileus.model.history;
 
-import dev.pileus.model.connections.internal.WorkEvents.WorkEvent;
-import dev.pileus.model.internal.history.WorkEntries;
-import dev.pileus.model.internal.text.SecretFilter;
-import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.connections.WorkEvents.WorkEvent;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.SecretFilter;
 import dev.pileus.model.text.Tone;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,5 +1,4 @@
-/// Tracks servers that join a cluster: pending tokens, the progress of each join, and the commands
-/// to run on the server.
+/// Adds a checked server to a cluster, or replaces a dead member by it, and keeps their data.
 @NullMarked
 package dev.pileus.model.join;
 

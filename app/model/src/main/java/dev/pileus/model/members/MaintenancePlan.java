@@ -1,15 +1,14 @@
 package dev.pileus.model.members;
 
+import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlanSheet.State;
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.change.internal.DataIdentity;
-import dev.pileus.model.internal.members.MemberMaintenance;
-import dev.pileus.model.plan.Plan;
-import dev.pileus.model.plan.StockCommands;
-import dev.pileus.model.plan.internal.ReleasedForecasts;
-import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.forecast.StockCommands;
+import dev.pileus.model.forecast.maintenance.Plan;
+import dev.pileus.model.forecast.maintenance.ReleasedForecasts;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;

@@ -1,15 +1,14 @@
 package dev.pileus.model.members;
 
 import dev.pileus.api.StorageVolume;
+import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.StepPlan;
-import dev.pileus.model.change.internal.DataIdentity;
-import dev.pileus.model.internal.members.RemovalPlan;
-import dev.pileus.model.plan.RemovalForecast;
-import dev.pileus.model.plan.StockCommands;
-import dev.pileus.model.plan.VolumeMove;
-import dev.pileus.model.plan.internal.ReleasedForecasts;
-import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.forecast.StockCommands;
+import dev.pileus.model.forecast.VolumeMove;
+import dev.pileus.model.forecast.maintenance.ReleasedForecasts;
+import dev.pileus.model.forecast.maintenance.RemovalForecast;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;

@@ -1,8 +1,7 @@
 package dev.pileus.model.members;
 
-import dev.pileus.model.actions.PlanProgress.Stage;
 import dev.pileus.model.change.PlanSheet.State;
-import dev.pileus.model.internal.members.MemberMaintenance;
+import dev.pileus.model.members.maintenance.PlanProgress.Stage;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;

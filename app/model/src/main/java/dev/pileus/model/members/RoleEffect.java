@@ -1,8 +1,8 @@
 package dev.pileus.model.members;
 
 import dev.pileus.api.MemberRole;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

@@ -1,7 +1,7 @@
 package dev.pileus.model.members;
 
 import dev.pileus.api.MemberUpdate;
-import dev.pileus.model.config.YamlDocument;
+import dev.pileus.model.resources.edits.YamlDocument;
 import java.util.Set;
 
 /// Stops an edit of a member's YAML from changing roles without a plan, since roles can move the

@@ -1,8 +1,8 @@
 package dev.pileus.model.planfile;
 
 import dev.pileus.api.Json;
-import dev.pileus.base.internal.LimitedInput;
-import dev.pileus.trust.files.AtomicFile;
+import dev.pileus.base.AtomicFile;
+import dev.pileus.base.LimitedInput;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;

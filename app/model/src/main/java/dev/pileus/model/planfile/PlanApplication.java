@@ -1,19 +1,19 @@
 package dev.pileus.model.planfile;
 
+import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.PlanRuns;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
-import dev.pileus.model.internal.backup.pause.StopMarks;
-import dev.pileus.model.internal.planning.PlanFacts;
-import dev.pileus.model.internal.planning.Resuming;
-import dev.pileus.model.internal.steps.PlanRuns;
-import dev.pileus.model.internal.wiring.Contexts;
-import dev.pileus.model.internal.wiring.Requests;
+import dev.pileus.model.change.Resuming;
+import dev.pileus.model.change.power.StopMarks;
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.planfile.PlanFile.Consequence;
+import dev.pileus.model.request.Contexts;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.request.PlanningContext;
-import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.request.Requests;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;

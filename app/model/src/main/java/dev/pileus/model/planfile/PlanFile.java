@@ -1,8 +1,8 @@
 package dev.pileus.model.planfile;
 
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.PlanningContext;
-import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
 import java.time.Instant;
 import java.util.List;

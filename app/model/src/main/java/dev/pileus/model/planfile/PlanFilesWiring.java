@@ -1,10 +1,9 @@
 package dev.pileus.model.planfile;
 
-import dev.pileus.model.internal.planning.PlanFacts;
-import dev.pileus.model.internal.wiring.Requests;
-import dev.pileus.model.planfile.internal.PlanFiles;
+import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.Plannable;
+import dev.pileus.model.request.Requests;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 

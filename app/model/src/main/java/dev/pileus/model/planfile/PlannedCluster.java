@@ -1,7 +1,7 @@
 package dev.pileus.model.planfile;
 
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.connections.ClusterConnection;
-import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 

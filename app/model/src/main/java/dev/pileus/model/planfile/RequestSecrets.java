@@ -1,8 +1,8 @@
 package dev.pileus.model.planfile;
 
-import dev.pileus.model.internal.resource.FieldChange;
-import dev.pileus.model.internal.text.Secrets;
+import dev.pileus.model.resources.FieldChange;
 import dev.pileus.model.settings.SettingChange;
+import dev.pileus.model.text.Secrets;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;

@@ -1,11 +1,10 @@
 package dev.pileus.model.planfile;
 
-import dev.pileus.model.internal.wiring.Contexts;
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.planfile.PlanFile.Consequence;
-import dev.pileus.model.planfile.internal.PlanFiles;
+import dev.pileus.model.request.Contexts;
 import dev.pileus.model.request.Plannable;
 import dev.pileus.model.request.PlanningContext;
-import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Messages;
 import java.time.Instant;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.pileus.model.repair;
 
-import dev.pileus.model.internal.state.OutageFacts;
-import dev.pileus.model.plan.Quorum;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Link;
+import dev.pileus.model.cluster.Trouble;
+import dev.pileus.model.cluster.state.OutageFacts;
+import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
 import dev.pileus.model.repair.AnsweringMembers.Probes;
 import dev.pileus.model.repair.RaftMembers.Holder;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Link;
-import dev.pileus.model.store.Trouble;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

@@ -1,6 +1,9 @@
 package dev.pileus.model.repair;
 
 import dev.pileus.client.HostAddress;
+import dev.pileus.model.hosts.AdminCommands;
+import dev.pileus.model.hosts.CommandShell;
+import dev.pileus.model.hosts.OwnAddress;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
 import dev.pileus.model.repair.RaftMembers.Holder;
 import dev.pileus.model.text.Phrase;

@@ -4,7 +4,7 @@ import dev.pileus.api.MemberUpdate;
 import dev.pileus.api.Product;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.internal.state.OwnWork;
+import dev.pileus.model.cluster.state.OwnWork;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,7 @@
 package dev.pileus.model.repair;
 
 import dev.pileus.api.Product;
+import dev.pileus.model.hosts.AdminCommands;
 import dev.pileus.model.repair.Diagnosis.Finding;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;

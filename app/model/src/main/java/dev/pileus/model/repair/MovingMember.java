@@ -1,6 +1,7 @@
 package dev.pileus.model.repair;
 
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.hosts.CommandShell;
 import dev.pileus.model.repair.RaftMembers.Holder;
 import dev.pileus.model.text.Phrase;
 import java.util.List;

@@ -58,7 +58,7 @@ public record RaftMembers(List<Holder> holders, String newest, String list) {
         }
     }
 
-    /// Parses the output of the command [AdminCommands#show()].
+    /// Parses the output of the command `AdminCommands#show()`.
     ///
     /// @throws IllegalArgumentException if the text contains no valid member list
     public static RaftMembers parse(String text) {
@@ -100,7 +100,7 @@ public record RaftMembers(List<Holder> holders, String newest, String list) {
                 .toArray();
     }
 
-    /// Returns the YAML member list with the addresses replaced, for [AdminCommands#edit(String)];
+    /// Returns the YAML member list with the addresses replaced, for `AdminCommands#edit(String)`;
     /// the original text if no address differs.
     ///
     /// @param addresses `host:port` by [Holder#label()]

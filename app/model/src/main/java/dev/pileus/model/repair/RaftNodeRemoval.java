@@ -1,7 +1,7 @@
 package dev.pileus.model.repair;
 
+import dev.pileus.model.change.HostChange;
 import dev.pileus.model.change.StepPlan;
-import dev.pileus.model.change.internal.HostChange;
 import dev.pileus.model.text.Remark;
 import java.util.List;
 import java.util.Optional;

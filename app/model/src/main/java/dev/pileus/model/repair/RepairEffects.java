@@ -1,15 +1,16 @@
 package dev.pileus.model.repair;
 
-import dev.pileus.model.internal.effect.Affected;
-import dev.pileus.model.internal.effect.Effect;
-import dev.pileus.model.internal.effect.Effect.Kind;
-import dev.pileus.model.internal.microcloud.MicroCloud;
-import dev.pileus.model.internal.state.OutageFacts;
-import dev.pileus.model.internal.ties.LocalVolume;
-import dev.pileus.model.internal.ties.RootDisks;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.InstanceKey;
-import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.change.Affected;
+import dev.pileus.model.change.Effect;
+import dev.pileus.model.change.Effect.Kind;
+import dev.pileus.model.change.MicroCloud;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.UnreadPart.Part;
+import dev.pileus.model.cluster.state.OutageFacts;
+import dev.pileus.model.cluster.ties.LocalVolume;
+import dev.pileus.model.cluster.ties.RootDisks;
+import dev.pileus.model.hosts.AdminCommands;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;

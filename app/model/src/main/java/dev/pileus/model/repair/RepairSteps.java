@@ -1,16 +1,18 @@
 package dev.pileus.model.repair;
 
 import dev.pileus.api.MemberStatus;
-import dev.pileus.base.internal.Retry;
+import dev.pileus.base.Retry;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.ContextTask;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.change.StepPlan.Task;
-import dev.pileus.model.internal.steps.ContextTask;
-import dev.pileus.model.internal.steps.StepContext;
+import dev.pileus.model.hosts.AdminCommands;
+import dev.pileus.model.hosts.CommandShell;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

@@ -1,13 +1,13 @@
 package dev.pileus.model.request;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
-import dev.pileus.model.access.ClientRestriction;
-import dev.pileus.model.access.ClientRevocation;
-import dev.pileus.model.access.ClientScope;
-import dev.pileus.model.access.TrustTokenPlan;
-import dev.pileus.model.access.TrustTokenRevocation;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.settings.access.ClientRestriction;
+import dev.pileus.model.settings.access.ClientRevocation;
+import dev.pileus.model.settings.access.ClientScope;
+import dev.pileus.model.settings.access.TrustTokenPlan;
+import dev.pileus.model.settings.access.TrustTokenRevocation;
 
 /// A change of which clients the cluster trusts, and with which projects.
 public sealed interface AccessRequest extends ChangeRequest {

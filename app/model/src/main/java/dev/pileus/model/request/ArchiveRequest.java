@@ -1,11 +1,12 @@
 package dev.pileus.model.request;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import dev.pileus.model.archives.ImportPlan;
+import dev.pileus.model.backup.export.ExportPlan;
+import dev.pileus.model.change.MissingSubject;
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.exports.ExportPlan;
-import dev.pileus.model.exports.ImportPlan;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Entity;
 import java.nio.file.Path;
 import java.util.Optional;
 

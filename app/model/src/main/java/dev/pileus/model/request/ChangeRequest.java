@@ -1,6 +1,6 @@
 package dev.pileus.model.request;
 
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.cluster.Entity;
 
 /// A change that the user requests. It holds only names and values, so it can be planned again
 /// whenever the cluster's state changes.

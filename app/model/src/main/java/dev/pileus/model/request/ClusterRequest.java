@@ -1,13 +1,14 @@
 package dev.pileus.model.request;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
-import dev.pileus.model.certificates.CertificateChange;
+import dev.pileus.model.change.MissingSubject;
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.join.ClusterFormation;
-import dev.pileus.model.join.NewCluster;
-import dev.pileus.model.join.TokenRevocation;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.join.token.ClusterFormation;
+import dev.pileus.model.join.token.NewCluster;
+import dev.pileus.model.members.tokens.TokenRevocation;
+import dev.pileus.model.settings.certificates.CertificateChange;
 import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.IdentityPem;
 

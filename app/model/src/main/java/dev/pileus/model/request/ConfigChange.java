@@ -6,9 +6,9 @@ import dev.pileus.api.Image.ImageUpdate;
 import dev.pileus.api.InstanceUpdate;
 import dev.pileus.api.MemberUpdate;
 import dev.pileus.api.Profile.ProfileUpdate;
-import dev.pileus.model.config.ConfigSave;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.resources.edits.ConfigSave;
 import dev.pileus.model.text.Remark;
 import java.util.List;
 

@@ -1,24 +1,23 @@
 package dev.pileus.model.request;
 
-import static dev.pileus.model.internal.resource.ResourceKinds.IMAGE;
-import static dev.pileus.model.internal.resource.ResourceKinds.NETWORK;
-import static dev.pileus.model.internal.resource.ResourceKinds.POOL;
-import static dev.pileus.model.internal.resource.ResourceKinds.PROFILE;
-import static dev.pileus.model.internal.resource.ResourceKinds.PROJECT;
+import static dev.pileus.model.resources.ResourceKinds.IMAGE;
+import static dev.pileus.model.resources.ResourceKinds.NETWORK;
+import static dev.pileus.model.resources.ResourceKinds.POOL;
+import static dev.pileus.model.resources.ResourceKinds.PROFILE;
+import static dev.pileus.model.resources.ResourceKinds.PROJECT;
 
 import dev.pileus.api.InstanceUpdate;
 import dev.pileus.api.MemberUpdate;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
-import dev.pileus.model.config.YamlDocument;
-import dev.pileus.model.internal.edits.ResourceRequest;
-import dev.pileus.model.internal.resource.EditableInstance;
-import dev.pileus.model.internal.resource.ResourceKind;
-import dev.pileus.model.internal.resource.ResourceKinds;
-import dev.pileus.model.internal.wiring.Requests;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.members.RoleGuard;
-import dev.pileus.model.store.Entity;
-import dev.pileus.model.store.Subject;
+import dev.pileus.model.resources.EditableInstance;
+import dev.pileus.model.resources.ResourceKind;
+import dev.pileus.model.resources.ResourceKinds;
+import dev.pileus.model.resources.edits.ResourceRequest;
+import dev.pileus.model.resources.edits.YamlDocument;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;

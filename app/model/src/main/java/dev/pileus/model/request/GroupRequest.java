@@ -2,9 +2,9 @@ package dev.pileus.model.request;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.ClusterGroup;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.members.GroupEdit;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Entity;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

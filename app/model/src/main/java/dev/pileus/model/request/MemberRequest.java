@@ -1,16 +1,16 @@
 package dev.pileus.model.request;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
-import dev.pileus.model.internal.members.MemberMaintenance;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.forecast.EvacuationMode;
+import dev.pileus.model.forecast.RestoreMode;
+import dev.pileus.model.forecast.maintenance.ReleasedForecasts;
+import dev.pileus.model.forecast.maintenance.RestorePlan;
 import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.members.MemberEdit;
+import dev.pileus.model.members.MemberMaintenance;
 import dev.pileus.model.members.MemberRemoval;
-import dev.pileus.model.plan.EvacuationMode;
-import dev.pileus.model.plan.RestoreMode;
-import dev.pileus.model.plan.RestorePlan;
-import dev.pileus.model.plan.internal.ReleasedForecasts;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Entity;
 import java.util.List;
 
 /// A change of cluster members.

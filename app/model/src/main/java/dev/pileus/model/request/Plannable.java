@@ -1,10 +1,8 @@
 package dev.pileus.model.request;
 
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.internal.wiring.Contexts;
-import dev.pileus.model.internal.wiring.Requests;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Subject;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Subject;
 
 /// A request of any kind. It holds only names and values, so it can be planned again whenever the
 /// cluster's state changes. Unlike [ChangeRequest] it is open.

@@ -1,14 +1,14 @@
 package dev.pileus.model.request;
 
 import dev.pileus.api.StorageVolume;
-import dev.pileus.model.certificates.CertificateChange;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.SavedConnection;
-import dev.pileus.model.internal.definitions.DiskReview;
+import dev.pileus.model.definitions.DiskReview;
+import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.members.CephRemovalPlan;
-import dev.pileus.model.plan.StockCommands;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.settings.certificates.CertificateChange;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,12 +1,13 @@
 package dev.pileus.model.request;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import dev.pileus.model.change.MissingSubject;
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.schedules.SchedulePlan;
-import dev.pileus.model.schedules.SnapshotSettings;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Entity;
-import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.instances.schedules.SchedulePlan;
+import dev.pileus.model.instances.schedules.SnapshotSettings;
 import java.util.Map;
 import java.util.Optional;
 

@@ -1,11 +1,11 @@
 package dev.pileus.model.request;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.settings.ServerKeys;
 import dev.pileus.model.settings.SettingChange;
 import dev.pileus.model.settings.SettingsPlan;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Entity;
 import java.util.List;
 
 /// Sets or unsets server keys, cluster-wide or of single members. A key that no longer has the

@@ -1,13 +1,14 @@
 package dev.pileus.model.request;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import dev.pileus.model.change.MissingSubject;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.definitions.VolumeBatch;
 import dev.pileus.model.definitions.VolumeChange;
 import dev.pileus.model.definitions.VolumeChange.Kind;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Entity;
-import dev.pileus.model.store.InstanceKey;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package dev.pileus.model.request;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Entity;
-import dev.pileus.model.warnings.WarningChange;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.definitions.warnings.WarningChange;
 import java.util.List;
 
 /// Acknowledges or deletes warnings of the servers.

@@ -2,10 +2,10 @@ package dev.pileus.model.rolling;
 
 import dev.pileus.cloud.CephStatus;
 import dev.pileus.cloud.CloudException;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.health.CephSurvey;
-import dev.pileus.model.services.internal.ManagedCephService;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.hosts.services.ManagedCephService;
 import dev.pileus.model.text.NoticeWords;
 import dev.pileus.model.text.Phrase;
 import java.util.Collection;

@@ -1,15 +1,15 @@
 package dev.pileus.model.rolling;
 
-import dev.pileus.client.internal.route.SshProblem;
+import dev.pileus.client.route.SshProblem;
 import dev.pileus.cloud.CephServices;
-import dev.pileus.model.connections.internal.WorkEvents.WorkEvent;
-import dev.pileus.model.internal.members.MemberMaintenance;
-import dev.pileus.model.internal.readback.ResultReport;
-import dev.pileus.model.internal.readiness.InstanceCommand;
-import dev.pileus.model.internal.readiness.ReadinessCheck;
-import dev.pileus.model.internal.state.RunProgress;
-import dev.pileus.model.internal.steps.RunResult;
-import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.change.RunResult;
+import dev.pileus.model.change.power.InstanceCommand;
+import dev.pileus.model.change.power.ReadinessCheck;
+import dev.pileus.model.change.readback.ResultReport;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.state.RunProgress;
+import dev.pileus.model.connections.WorkEvents.WorkEvent;
+import dev.pileus.model.members.MemberMaintenance;
 import dev.pileus.model.text.Remark;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dev.pileus.model.rolling;
 
-import dev.pileus.model.repair.HostCommands;
+import dev.pileus.model.hosts.HostAccess;
+import dev.pileus.model.hosts.HostCommands;
 import dev.pileus.model.rolling.Hold.Choice;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.MemberRun.StepState;

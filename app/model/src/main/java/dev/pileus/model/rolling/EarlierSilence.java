@@ -1,9 +1,9 @@
 package dev.pileus.model.rolling;
 
-import dev.pileus.model.internal.state.HiddenOutages;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.MemberImage;
-import dev.pileus.model.store.Reachability;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.Reachability;
+import dev.pileus.model.cluster.state.HiddenOutages;
 
 /// Dates the outages in a single reading of a cluster by what the console has watched before. A
 /// status such as Evacuated hides an outage, so one reading knows only that its own probe failed.

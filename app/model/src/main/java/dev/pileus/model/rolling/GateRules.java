@@ -2,8 +2,8 @@ package dev.pileus.model.rolling;
 
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Operation;
-import dev.pileus.model.store.InstanceKey;
-import dev.pileus.model.store.MemberImage;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.HashSet;

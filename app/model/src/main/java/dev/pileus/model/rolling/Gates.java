@@ -1,10 +1,10 @@
 package dev.pileus.model.rolling;
 
-import dev.pileus.model.internal.text.LoginTexts;
+import dev.pileus.model.cluster.Link;
+import dev.pileus.model.forecast.status.DoubtTexts;
 import dev.pileus.model.rolling.Hold.Choice;
 import dev.pileus.model.rolling.MemberRun.Step;
-import dev.pileus.model.status.DoubtTexts;
-import dev.pileus.model.store.Link;
+import dev.pileus.model.text.LoginTexts;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

@@ -1,6 +1,6 @@
 package dev.pileus.model.rolling;
 
-import dev.pileus.base.internal.ShellWords;
+import dev.pileus.base.ShellWords;
 
 /// The shell scripts that wrap the administrator's commands on a member's host.
 ///

@@ -1,11 +1,11 @@
 package dev.pileus.model.rolling;
 
-import dev.pileus.model.internal.state.Observations;
-import dev.pileus.model.plan.internal.ServiceDoubts;
-import dev.pileus.model.services.internal.HostService;
-import dev.pileus.model.services.internal.HostServices;
-import dev.pileus.model.services.internal.ServiceAnswer;
-import dev.pileus.model.status.DoubtTexts;
+import dev.pileus.model.cluster.Observations;
+import dev.pileus.model.forecast.ServiceDoubts;
+import dev.pileus.model.forecast.status.DoubtTexts;
+import dev.pileus.model.hosts.services.HostService;
+import dev.pileus.model.hosts.services.HostServices;
+import dev.pileus.model.hosts.services.ServiceAnswer;
 import dev.pileus.model.text.Phrase;
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -1,12 +1,13 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.api.Json;
-import dev.pileus.base.internal.LimitedInput;
+import dev.pileus.base.AtomicFile;
+import dev.pileus.base.LimitedInput;
 import dev.pileus.model.change.ErrorTexts;
-import dev.pileus.model.rolling.internal.HostSettings;
-import dev.pileus.model.services.internal.HostStatements;
+import dev.pileus.model.hosts.HostAccess;
+import dev.pileus.model.hosts.HostSettings;
+import dev.pileus.model.hosts.services.HostStatements;
 import dev.pileus.model.text.Phrase;
-import dev.pileus.trust.files.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -1,11 +1,11 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.cloud.CephServices;
-import dev.pileus.model.services.internal.HostAnswers;
-import dev.pileus.model.services.internal.HostService;
-import dev.pileus.model.services.internal.HostServices;
-import dev.pileus.model.services.internal.HostShells;
-import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.hosts.services.HostAnswers;
+import dev.pileus.model.hosts.services.HostService;
+import dev.pileus.model.hosts.services.HostServices;
+import dev.pileus.model.hosts.services.HostShells;
 import dev.pileus.model.text.Phrase;
 import java.time.InstantSource;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.api.ClusterMember;
-import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.time.Instant;

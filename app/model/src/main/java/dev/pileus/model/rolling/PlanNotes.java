@@ -1,18 +1,18 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.api.Instance;
-import dev.pileus.model.internal.microcloud.MicroCloud;
-import dev.pileus.model.internal.readiness.ReadinessCheck;
-import dev.pileus.model.plan.FailureImpact;
-import dev.pileus.model.rolling.HostAccess.Way;
+import dev.pileus.model.change.MicroCloud;
+import dev.pileus.model.change.power.ReadinessCheck;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.forecast.FailureImpact;
+import dev.pileus.model.hosts.HostAccess.Way;
+import dev.pileus.model.hosts.services.HostServices;
+import dev.pileus.model.hosts.services.ServiceAnswer;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.RollingRequest.Job;
 import dev.pileus.model.rolling.RollingRequest.Pace;
 import dev.pileus.model.rolling.RunState.Phase;
-import dev.pileus.model.services.internal.HostServices;
-import dev.pileus.model.services.internal.ServiceAnswer;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

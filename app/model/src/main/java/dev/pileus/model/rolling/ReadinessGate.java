@@ -2,10 +2,10 @@ package dev.pileus.model.rolling;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
-import dev.pileus.model.internal.readiness.InstanceCommand.Result;
-import dev.pileus.model.internal.readiness.ReadinessCheck;
+import dev.pileus.model.change.power.InstanceCommand.Result;
+import dev.pileus.model.change.power.ReadinessCheck;
+import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.rolling.MemberRun.Step;
-import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

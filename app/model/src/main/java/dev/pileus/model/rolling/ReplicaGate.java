@@ -1,12 +1,12 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.api.Instance;
-import dev.pileus.model.internal.forecast.start.MaintenanceForecast;
-import dev.pileus.model.internal.forecast.start.ReplicaStops;
-import dev.pileus.model.internal.readiness.InstanceCommand.Result;
-import dev.pileus.model.internal.readiness.ReadinessCheck;
+import dev.pileus.model.change.power.InstanceCommand.Result;
+import dev.pileus.model.change.power.ReadinessCheck;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
+import dev.pileus.model.forecast.maintenance.ReplicaStops;
 import dev.pileus.model.rolling.MemberRun.Step;
-import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.time.Instant;

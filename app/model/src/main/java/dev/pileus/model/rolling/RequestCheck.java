@@ -1,8 +1,8 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.api.Product;
-import dev.pileus.model.repair.HostCommands;
-import dev.pileus.model.rolling.HostAccess.Way;
+import dev.pileus.model.hosts.HostAccess.Way;
+import dev.pileus.model.hosts.HostCommands;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;

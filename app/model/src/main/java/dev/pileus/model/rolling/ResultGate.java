@@ -1,9 +1,9 @@
 package dev.pileus.model.rolling;
 
-import dev.pileus.model.internal.readback.ResultFinding;
-import dev.pileus.model.internal.readback.ResultReport;
+import dev.pileus.model.change.readback.ResultFinding;
+import dev.pileus.model.change.readback.ResultReport;
+import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.rolling.MemberRun.Step;
-import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.List;

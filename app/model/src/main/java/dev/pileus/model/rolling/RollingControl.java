@@ -1,8 +1,9 @@
 package dev.pileus.model.rolling;
 
-import dev.pileus.model.repair.HostCommands;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Subscription;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Subscription;
+import dev.pileus.model.hosts.HostAccess;
+import dev.pileus.model.hosts.HostCommands;
 import dev.pileus.model.text.Remark;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.pileus.model.rolling;
 
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.rolling.MemberRun.Step;
-import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.List;

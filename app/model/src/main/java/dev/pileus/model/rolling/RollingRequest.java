@@ -1,10 +1,11 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.api.Product;
-import dev.pileus.model.internal.repair.commands.UpdateCommands;
-import dev.pileus.model.plan.EvacuationMode;
-import dev.pileus.model.repair.HostCommands;
-import dev.pileus.model.rolling.HostAccess.Way;
+import dev.pileus.model.forecast.EvacuationMode;
+import dev.pileus.model.hosts.HostAccess;
+import dev.pileus.model.hosts.HostAccess.Way;
+import dev.pileus.model.hosts.HostCommands;
+import dev.pileus.model.hosts.UpdateCommands;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.RunState.Phase;
 import java.time.Duration;

@@ -1,11 +1,12 @@
 package dev.pileus.model.rolling;
 
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Subscription;
 import dev.pileus.model.connections.ClusterConnection;
-import dev.pileus.model.repair.HostCommands;
+import dev.pileus.model.hosts.HostAccess;
+import dev.pileus.model.hosts.HostCommands;
+import dev.pileus.model.hosts.HostInquiry;
 import dev.pileus.model.rolling.Hold.Choice;
-import dev.pileus.model.rolling.internal.HostInquiry;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Subscription;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;

@@ -1,9 +1,9 @@
 package dev.pileus.model.rolling;
 
-import dev.pileus.model.connections.internal.WorkEvents.WorkEvent;
-import dev.pileus.model.internal.history.WorkEntries;
-import dev.pileus.model.internal.state.RunProgress;
-import dev.pileus.model.internal.state.RunProgress.Stage;
+import dev.pileus.model.cluster.state.RunProgress;
+import dev.pileus.model.cluster.state.RunProgress.Stage;
+import dev.pileus.model.connections.WorkEvents.WorkEvent;
+import dev.pileus.model.history.WorkEntries;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.MemberRun.StepState;
 import dev.pileus.model.text.Phrase;

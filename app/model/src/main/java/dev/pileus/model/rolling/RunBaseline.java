@@ -1,6 +1,6 @@
 package dev.pileus.model.rolling;
 
-import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.cluster.InstanceKey;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;

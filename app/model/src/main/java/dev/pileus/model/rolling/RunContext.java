@@ -1,12 +1,12 @@
 package dev.pileus.model.rolling;
 
-import dev.pileus.model.connections.internal.WorkEvents.WorkEvent;
-import dev.pileus.model.internal.connections.Troubles;
+import dev.pileus.model.cluster.ParallelReads;
+import dev.pileus.model.connections.Troubles;
+import dev.pileus.model.connections.WorkEvents.WorkEvent;
 import dev.pileus.model.rolling.Hold.Choice;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.RunState.Phase;
 import dev.pileus.model.rolling.RunState.Waiting;
-import dev.pileus.model.store.ParallelReads;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

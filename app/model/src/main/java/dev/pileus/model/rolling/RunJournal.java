@@ -1,6 +1,6 @@
 package dev.pileus.model.rolling;
 
-import dev.pileus.model.store.Subscription;
+import dev.pileus.model.cluster.Subscription;
 import dev.pileus.model.text.Remark;
 import java.util.List;
 import java.util.Optional;

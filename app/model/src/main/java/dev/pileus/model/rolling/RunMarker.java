@@ -1,8 +1,8 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.api.Profile;
-import dev.pileus.model.internal.state.RunProgress;
-import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.state.RunProgress;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

@@ -1,15 +1,15 @@
 package dev.pileus.model.rolling;
 
-import dev.pileus.base.internal.LimitedInput;
-import dev.pileus.base.internal.Retry;
+import dev.pileus.base.AtomicFile;
+import dev.pileus.base.LimitedInput;
+import dev.pileus.base.Retry;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.DamagedFiles;
-import dev.pileus.model.connections.internal.Route;
-import dev.pileus.model.internal.files.WriterLock;
+import dev.pileus.model.connections.Route;
+import dev.pileus.model.files.WriterLock;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.Fingerprint;
-import dev.pileus.trust.files.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,14 +1,15 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.client.Endpoint;
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.connections.ClusterConnection;
-import dev.pileus.model.repair.HostCommands;
-import dev.pileus.model.rolling.internal.HostInquiry;
-import dev.pileus.model.rolling.internal.HostSettings;
-import dev.pileus.model.services.internal.HostAnswers;
-import dev.pileus.model.services.internal.HostServices;
-import dev.pileus.model.services.internal.HostStatements;
-import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.hosts.HostAccess;
+import dev.pileus.model.hosts.HostCommands;
+import dev.pileus.model.hosts.HostInquiry;
+import dev.pileus.model.hosts.HostSettings;
+import dev.pileus.model.hosts.services.HostAnswers;
+import dev.pileus.model.hosts.services.HostServices;
+import dev.pileus.model.hosts.services.HostStatements;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.pileus.model.rolling;
 
-import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Set;

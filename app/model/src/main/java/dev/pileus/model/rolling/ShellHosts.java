@@ -1,12 +1,12 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.client.HostAddress;
-import dev.pileus.model.connections.internal.Route;
-import dev.pileus.model.internal.repair.HostRoute;
-import dev.pileus.model.repair.CommandShell;
-import dev.pileus.model.repair.MemberShell;
-import dev.pileus.model.repair.OwnAddress;
-import dev.pileus.model.rolling.HostAccess.Way;
+import dev.pileus.model.connections.Route;
+import dev.pileus.model.hosts.CommandShell;
+import dev.pileus.model.hosts.HostAccess.Way;
+import dev.pileus.model.hosts.HostRoute;
+import dev.pileus.model.hosts.MemberShell;
+import dev.pileus.model.hosts.OwnAddress;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;

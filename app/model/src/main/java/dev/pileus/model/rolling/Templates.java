@@ -1,10 +1,10 @@
 package dev.pileus.model.rolling;
 
-import dev.pileus.base.internal.ShellWords;
-import dev.pileus.model.internal.repair.commands.SshArguments;
-import dev.pileus.model.rolling.HostAccess.Host;
-import dev.pileus.model.rolling.HostAccess.Way;
-import dev.pileus.model.rolling.internal.MemberPlaceholders;
+import dev.pileus.base.ShellWords;
+import dev.pileus.model.hosts.HostAccess.Host;
+import dev.pileus.model.hosts.HostAccess.Way;
+import dev.pileus.model.hosts.MemberPlaceholders;
+import dev.pileus.model.hosts.SshArguments;
 import java.util.LinkedHashSet;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,17 +1,17 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.api.Instance;
-import dev.pileus.client.internal.route.RemoteSocket;
+import dev.pileus.client.route.RemoteSocket;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Link;
+import dev.pileus.model.cluster.state.ApartRules;
+import dev.pileus.model.forecast.Doubt;
+import dev.pileus.model.forecast.ServiceDoubts;
 import dev.pileus.model.health.Headroom;
-import dev.pileus.model.internal.state.ApartRules;
-import dev.pileus.model.plan.Doubt;
-import dev.pileus.model.plan.internal.ServiceDoubts;
-import dev.pileus.model.rolling.HostAccess.Way;
+import dev.pileus.model.hosts.HostAccess.Way;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.MemberRun.StepState;
 import dev.pileus.model.rolling.RollingRequest.Pace;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Link;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

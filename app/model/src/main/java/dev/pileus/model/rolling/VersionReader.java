@@ -1,7 +1,7 @@
 package dev.pileus.model.rolling;
 
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.rolling.VersionBoard.Standing;
-import dev.pileus.model.store.ClusterImage;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
 package dev.pileus.model.settings;
 
 import dev.pileus.api.ClusterMember;
-import dev.pileus.model.members.QuorumTexts;
-import dev.pileus.model.plan.Quorum;
-import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.forecast.Quorum;
+import dev.pileus.model.forecast.status.QuorumTexts;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

@@ -1,11 +1,11 @@
 package dev.pileus.model.settings;
 
 import dev.pileus.api.MemberRole;
-import dev.pileus.model.plan.Quorum;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.settings.RoleLimitForecast.MemberForecast;
 import dev.pileus.model.settings.RoleLimitForecast.Role;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.MemberImage;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;

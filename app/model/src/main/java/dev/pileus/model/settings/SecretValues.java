@@ -1,7 +1,7 @@
 package dev.pileus.model.settings;
 
-import dev.pileus.model.internal.text.Secrets;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Secrets;
 
 /// Recognizes the values of server keys that must not be shown.
 public final class SecretValues {

@@ -2,7 +2,7 @@ package dev.pileus.model.settings;
 
 import static java.util.Map.entry;
 
-import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.cluster.ClusterImage;
 import java.util.Map;
 
 /// The names, defaults and scopes of the server keys that Incus, LXD and our engine have in common.

@@ -1,9 +1,8 @@
 package dev.pileus.model.settings;
 
 import dev.pileus.api.ConfigKeys;
-import dev.pileus.model.internal.server.LocalKeys;
-import dev.pileus.model.internal.settings.KeyTemplates;
-import dev.pileus.model.server.Capabilities;
+import dev.pileus.model.cluster.server.Capabilities;
+import dev.pileus.model.cluster.server.LocalKeys;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package dev.pileus.model.settings;
 
-import dev.pileus.model.internal.server.LocalKeys;
+import dev.pileus.model.cluster.server.LocalKeys;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 

@@ -1,9 +1,9 @@
 package dev.pileus.model.settings;
 
-import dev.pileus.model.internal.server.LocalKeys;
-import dev.pileus.model.placement.ScriptletProblem;
-import dev.pileus.model.plan.Quorum;
-import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.server.LocalKeys;
+import dev.pileus.model.forecast.Quorum;
+import dev.pileus.model.settings.placement.ScriptletProblem;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

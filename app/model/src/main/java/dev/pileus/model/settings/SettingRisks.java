@@ -1,11 +1,11 @@
 package dev.pileus.model.settings;
 
 import dev.pileus.api.MemberStatus;
-import dev.pileus.model.internal.server.InternalCapabilities;
-import dev.pileus.model.placement.ScriptletReview;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.MemberImage;
-import dev.pileus.model.store.UnreadPart;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.UnreadPart;
+import dev.pileus.model.cluster.server.InternalCapabilities;
+import dev.pileus.model.settings.placement.ScriptletReview;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

@@ -3,7 +3,7 @@ package dev.pileus.model.settings;
 import dev.pileus.api.Flags;
 import dev.pileus.api.Server;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.server.Capabilities;
+import dev.pileus.model.cluster.server.Capabilities;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;

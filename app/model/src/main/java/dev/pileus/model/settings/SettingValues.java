@@ -2,7 +2,7 @@ package dev.pileus.model.settings;
 
 import static java.util.Map.entry;
 
-import dev.pileus.model.internal.server.LocalKeys;
+import dev.pileus.model.cluster.server.LocalKeys;
 import dev.pileus.model.text.Phrase;
 import java.util.Map;
 import java.util.Optional;

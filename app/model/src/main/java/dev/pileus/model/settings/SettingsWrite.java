@@ -1,17 +1,17 @@
 package dev.pileus.model.settings;
 
 import dev.pileus.api.Server;
-import dev.pileus.base.internal.Retry;
+import dev.pileus.base.Retry;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan;
-import dev.pileus.model.internal.readback.Expecting;
-import dev.pileus.model.internal.readback.Postcondition;
-import dev.pileus.model.internal.readback.Reading;
-import dev.pileus.model.internal.readback.ResultFinding;
-import dev.pileus.model.internal.state.ClusterKeys;
-import dev.pileus.model.internal.stored.Stored;
+import dev.pileus.model.change.readback.Expecting;
+import dev.pileus.model.change.readback.Postcondition;
+import dev.pileus.model.change.readback.Reading;
+import dev.pileus.model.change.readback.ResultFinding;
+import dev.pileus.model.cluster.state.ClusterKeys;
+import dev.pileus.model.resources.stored.Stored;
 import dev.pileus.model.text.Phrase;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.pileus.model.text;
 
-import dev.pileus.base.internal.Sizes;
+import dev.pileus.base.Sizes;
 import java.text.MessageFormat;
 import java.text.NumberFormat;
 import java.time.Clock;

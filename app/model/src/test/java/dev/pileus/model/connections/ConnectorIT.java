@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.remotes.FoundRemotes;
-import dev.pileus.model.store.Intervals;
+import dev.pileus.model.cluster.live.Intervals;
 import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;

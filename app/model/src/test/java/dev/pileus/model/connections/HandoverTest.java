@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.remotes.FoundRemotes;
-import dev.pileus.model.connections.internal.Route;
 import dev.pileus.trust.ClientCertificates;
 import java.io.IOException;
 import java.nio.file.Path;

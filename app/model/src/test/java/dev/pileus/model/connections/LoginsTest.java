@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.client.remotes.FoundRemotes;
 import dev.pileus.model.change.ErrorTexts;
-import dev.pileus.model.members.CautionTexts;
-import dev.pileus.model.plan.Destination.Obstacle;
-import dev.pileus.model.plan.Doubt;
-import dev.pileus.model.store.FreshImage;
-import dev.pileus.model.store.Link;
+import dev.pileus.model.cluster.Link;
+import dev.pileus.model.cluster.live.FreshImage;
+import dev.pileus.model.forecast.Destination.Obstacle;
+import dev.pileus.model.forecast.Doubt;
+import dev.pileus.model.forecast.status.CautionTexts;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;

@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.ProxySettings;
-import dev.pileus.client.login.internal.LoginChallenge;
+import dev.pileus.client.login.LoginChallenge;
 import dev.pileus.client.remotes.FoundRemotes;
-import dev.pileus.model.connections.internal.Route;
 import dev.pileus.trust.ClientCertificates;
 import java.io.IOException;
 import java.net.InetAddress;

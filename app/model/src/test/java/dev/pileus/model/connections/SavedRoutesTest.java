@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.pileus.client.Endpoint;
-import dev.pileus.model.connections.internal.Route;
 import dev.pileus.trust.Fingerprint;
 import java.io.IOException;
 import java.nio.file.Files;

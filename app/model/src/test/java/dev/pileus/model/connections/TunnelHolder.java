@@ -1,7 +1,7 @@
 package dev.pileus.model.connections;
 
-import dev.pileus.client.internal.route.SshHost;
-import dev.pileus.client.internal.route.SshTunnel;
+import dev.pileus.client.route.SshHost;
+import dev.pileus.client.route.SshTunnel;
 import dev.pileus.testkit.SshBastion;
 import java.io.IOException;
 import java.net.InetSocketAddress;

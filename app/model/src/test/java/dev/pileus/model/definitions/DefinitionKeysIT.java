@@ -2,12 +2,12 @@ package dev.pileus.model.definitions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.cluster.Peers;
+import dev.pileus.model.cluster.live.ClientSource;
+import dev.pileus.model.cluster.live.Intervals;
+import dev.pileus.model.cluster.live.LiveCluster;
 import dev.pileus.model.definitions.ConfigOptions.ConfigOption;
 import dev.pileus.model.definitions.DefinitionRequest.Kind;
-import dev.pileus.model.store.ClientSource;
-import dev.pileus.model.store.Intervals;
-import dev.pileus.model.store.LiveCluster;
-import dev.pileus.model.store.Peers;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import dev.pileus.testkit.IncusCluster;

@@ -3,9 +3,6 @@ package dev.pileus.model.health;
 import static dev.pileus.model.health.HealthScene.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.health.internal.Assessment;
-import dev.pileus.model.health.internal.CheckFinding;
-import dev.pileus.model.health.internal.CheckId;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Path;

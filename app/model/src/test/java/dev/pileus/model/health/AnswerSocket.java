@@ -4,8 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pileus.client.ClientSettings;
 import dev.pileus.client.ServerClient;
-import dev.pileus.model.health.internal.Assessment;
-import dev.pileus.model.store.FreshImage;
+import dev.pileus.model.cluster.live.FreshImage;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,11 +2,11 @@ package dev.pileus.model.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.internal.state.ApartRules;
-import dev.pileus.model.internal.state.PlacementGroups;
-import dev.pileus.model.plan.Guest;
-import dev.pileus.model.scriptlet.ScriptletSetup;
-import dev.pileus.model.store.UnreadPart.Part;
+import dev.pileus.model.cluster.UnreadPart.Part;
+import dev.pileus.model.cluster.state.ApartRules;
+import dev.pileus.model.cluster.state.PlacementGroups;
+import dev.pileus.model.forecast.Guest;
+import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
 import org.junit.jupiter.api.Test;
 
 class ApartCheckTest {

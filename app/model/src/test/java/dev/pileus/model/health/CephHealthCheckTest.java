@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.cloud.CephStatus;
-import dev.pileus.model.actions.Script;
-import dev.pileus.model.plan.FakeCeph;
+import dev.pileus.model.forecast.FakeCeph;
+import dev.pileus.model.members.maintenance.Script;
 import dev.pileus.model.text.Tone;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,7 +2,6 @@ package dev.pileus.model.health;
 
 import dev.pileus.api.Json;
 import dev.pileus.model.health.AnswerSocket.Answer;
-import dev.pileus.model.health.internal.Assessment;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

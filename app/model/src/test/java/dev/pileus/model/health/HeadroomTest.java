@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
-import dev.pileus.model.plan.Guest;
-import dev.pileus.model.plan.Software;
-import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.forecast.Guest;
+import dev.pileus.model.forecast.Software;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.store.FreshImage;
-import dev.pileus.model.store.Peers;
+import dev.pileus.model.cluster.Peers;
+import dev.pileus.model.cluster.live.FreshImage;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;

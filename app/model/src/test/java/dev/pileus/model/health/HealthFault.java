@@ -1,6 +1,5 @@
 package dev.pileus.model.health;
 
-import dev.pileus.model.health.internal.Assessment;
 import java.util.List;
 
 /// The states that [HealthFaultsIT] provokes and records, each with all its findings.

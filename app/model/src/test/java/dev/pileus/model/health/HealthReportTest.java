@@ -4,12 +4,10 @@ import static dev.pileus.model.health.HealthScene.said;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.StatusCode;
-import dev.pileus.model.health.internal.CheckId;
-import dev.pileus.model.health.internal.GroupEvidence;
-import dev.pileus.model.plan.Guest;
-import dev.pileus.model.plan.Software;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Trouble;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Trouble;
+import dev.pileus.model.forecast.Guest;
+import dev.pileus.model.forecast.Software;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package dev.pileus.model.health;
 import static dev.pileus.model.health.HealthScene.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.plan.Software;
-import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.forecast.Software;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -2,11 +2,11 @@ package dev.pileus.model.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.internal.forecast.MarkedImages;
-import dev.pileus.model.internal.state.OwnWork;
-import dev.pileus.model.internal.state.RunProgress.Stage;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.state.OwnWork;
+import dev.pileus.model.cluster.state.RunProgress.Stage;
+import dev.pileus.model.forecast.MarkedImages;
 import dev.pileus.model.request.MemberRequest;
-import dev.pileus.model.store.ClusterImage;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,6 @@ package dev.pileus.model.health;
 import static dev.pileus.model.health.HealthScene.said;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.health.internal.CheckId;
 import dev.pileus.model.request.AccessRequest;
 import java.time.Duration;
 import java.util.stream.Stream;

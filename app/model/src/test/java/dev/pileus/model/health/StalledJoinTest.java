@@ -2,13 +2,13 @@ package dev.pileus.model.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.internal.state.JoinTimes;
-import dev.pileus.model.internal.state.Observations;
-import dev.pileus.model.join.JoinPlacement;
-import dev.pileus.model.plan.Scene;
-import dev.pileus.model.plan.Software;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Observations;
+import dev.pileus.model.cluster.state.JoinTimes;
+import dev.pileus.model.forecast.Scene;
+import dev.pileus.model.forecast.Software;
+import dev.pileus.model.members.tokens.JoinPlacement;
 import dev.pileus.model.request.ClusterRequest;
-import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import java.time.Instant;
 import java.util.List;

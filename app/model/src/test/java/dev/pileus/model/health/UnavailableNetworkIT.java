@@ -3,8 +3,8 @@ package dev.pileus.model.health;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.pileus.model.store.FreshImage;
-import dev.pileus.model.store.Peers;
+import dev.pileus.model.cluster.Peers;
+import dev.pileus.model.cluster.live.FreshImage;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.IncusCluster;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Json;
 import dev.pileus.api.Operation;
-import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.cluster.ClusterImage;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

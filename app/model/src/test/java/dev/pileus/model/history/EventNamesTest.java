@@ -3,7 +3,7 @@ package dev.pileus.model.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.history.RecordedEntry.ValueChange;
-import dev.pileus.model.internal.resource.SampleKind;
+import dev.pileus.model.resources.SampleKind;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Tone;

@@ -10,7 +10,7 @@ import dev.pileus.model.connections.IdentityChoice;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.history.HistoryExport.Format;
 import dev.pileus.model.history.HistorySubject.Kind;
-import dev.pileus.model.internal.resource.SampleKind;
+import dev.pileus.model.resources.SampleKind;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Tone;

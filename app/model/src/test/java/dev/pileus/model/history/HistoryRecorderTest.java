@@ -4,10 +4,10 @@ import static dev.pileus.model.history.RecordingBench.LAPTOP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.ClusterUpdate;
 import dev.pileus.model.history.HistoryFault.Kind;
 import dev.pileus.model.history.HistoryRecorder.Status;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.ClusterUpdate;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;

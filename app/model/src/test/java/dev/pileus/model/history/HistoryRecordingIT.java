@@ -7,11 +7,11 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.Profile.ProfileUpdate;
 import dev.pileus.client.ServerClient;
-import dev.pileus.model.store.ClientSource;
-import dev.pileus.model.store.Intervals;
-import dev.pileus.model.store.Link;
-import dev.pileus.model.store.LiveCluster;
-import dev.pileus.model.store.Peers;
+import dev.pileus.model.cluster.Link;
+import dev.pileus.model.cluster.Peers;
+import dev.pileus.model.cluster.live.ClientSource;
+import dev.pileus.model.cluster.live.Intervals;
+import dev.pileus.model.cluster.live.LiveCluster;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.PileusCluster;

@@ -5,11 +5,11 @@ import static dev.pileus.model.history.RecordingBench.LAPTOP;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.internal.resource.ResourceLists;
-import dev.pileus.model.internal.resource.SampleKind;
-import dev.pileus.model.store.Link;
-import dev.pileus.model.store.Trouble;
-import dev.pileus.model.store.UnreadPart;
+import dev.pileus.model.cluster.Link;
+import dev.pileus.model.cluster.Trouble;
+import dev.pileus.model.cluster.UnreadPart;
+import dev.pileus.model.resources.ResourceLists;
+import dev.pileus.model.resources.SampleKind;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;

@@ -2,13 +2,12 @@ package dev.pileus.model.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.connections.internal.WorkEvents.WorkEvent;
-import dev.pileus.model.internal.forecast.MarkedImages;
-import dev.pileus.model.internal.history.WorkEntries;
-import dev.pileus.model.internal.state.RunProgress;
-import dev.pileus.model.internal.state.RunProgress.Stage;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Reachability;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Reachability;
+import dev.pileus.model.cluster.state.RunProgress;
+import dev.pileus.model.cluster.state.RunProgress.Stage;
+import dev.pileus.model.connections.WorkEvents.WorkEvent;
+import dev.pileus.model.forecast.MarkedImages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.nio.file.Path;

@@ -3,10 +3,10 @@ package dev.pileus.model.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.StatusCode;
-import dev.pileus.model.timeline.MapState;
-import dev.pileus.model.timeline.PastMoment;
-import dev.pileus.model.timeline.Timeline;
-import dev.pileus.model.timeline.TimelineTrack;
+import dev.pileus.model.history.timeline.MapState;
+import dev.pileus.model.history.timeline.PastMoment;
+import dev.pileus.model.history.timeline.Timeline;
+import dev.pileus.model.history.timeline.TimelineTrack;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.pileus.model.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.internal.text.SecretFilter;
+import dev.pileus.model.text.SecretFilter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -2,9 +2,8 @@ package dev.pileus.model.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.actions.PlanProgress.Stage;
 import dev.pileus.model.change.PlanSheet.State;
-import dev.pileus.model.internal.members.MemberMaintenance;
+import dev.pileus.model.members.maintenance.PlanProgress.Stage;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

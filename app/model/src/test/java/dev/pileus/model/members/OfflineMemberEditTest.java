@@ -2,9 +2,9 @@ package dev.pileus.model.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.plan.Scene;
-import dev.pileus.model.plan.Software;
-import dev.pileus.model.plan.StockCommands;
+import dev.pileus.model.forecast.Scene;
+import dev.pileus.model.forecast.Software;
+import dev.pileus.model.forecast.StockCommands;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

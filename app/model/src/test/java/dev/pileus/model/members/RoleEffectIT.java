@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.api.MemberRole;
-import dev.pileus.model.server.Capabilities;
-import dev.pileus.model.store.Peers;
+import dev.pileus.model.cluster.Peers;
+import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.OwnCluster;
 import dev.pileus.testkit.RealIncus;

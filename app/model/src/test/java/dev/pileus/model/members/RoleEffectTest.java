@@ -3,8 +3,8 @@ package dev.pileus.model.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.MemberUpdate;
-import dev.pileus.model.plan.Scene;
-import dev.pileus.model.plan.Software;
+import dev.pileus.model.forecast.Scene;
+import dev.pileus.model.forecast.Software;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.text.Language;

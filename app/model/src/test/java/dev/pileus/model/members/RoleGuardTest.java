@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.api.MemberUpdate;
 import dev.pileus.client.Versioned;
-import dev.pileus.model.config.ConfigDraft;
-import dev.pileus.model.config.YamlDocument;
-import dev.pileus.model.plan.FakeCeph;
+import dev.pileus.model.forecast.FakeCeph;
+import dev.pileus.model.resources.edits.ConfigDraft;
+import dev.pileus.model.resources.edits.YamlDocument;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.yaml.YamlReader;
 import dev.pileus.api.yaml.YamlWriter;
-import dev.pileus.model.internal.forms.FieldEdit;
-import dev.pileus.model.internal.planning.PlanRequest;
-import dev.pileus.model.internal.resource.FieldChange;
-import dev.pileus.model.internal.resource.SharedConfig.Field;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.change.PlanRequest;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.instances.forms.FieldEdit;
+import dev.pileus.model.resources.FieldChange;
+import dev.pileus.model.resources.SharedConfig.Field;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -12,14 +12,14 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.yaml.YamlReader;
-import dev.pileus.client.remotes.internal.ImageRemote;
-import dev.pileus.model.internal.edits.ResourceRequest;
-import dev.pileus.model.internal.resource.SampleKind;
-import dev.pileus.model.internal.wiring.Requests;
+import dev.pileus.client.remotes.ImageRemote;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.DefinitionChange;
 import dev.pileus.model.request.GroupRequest;
+import dev.pileus.model.request.Requests;
 import dev.pileus.model.request.SettingsRequest;
+import dev.pileus.model.resources.SampleKind;
+import dev.pileus.model.resources.edits.ResourceRequest;
 import dev.pileus.model.settings.SettingChange;
 import java.io.IOException;
 import java.nio.charset.Charset;

@@ -2,8 +2,8 @@ package dev.pileus.model.planfile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.internal.planning.PlanRequest;
-import dev.pileus.model.internal.resource.ResourceKinds;
+import dev.pileus.model.change.PlanRequest;
+import dev.pileus.model.resources.ResourceKinds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

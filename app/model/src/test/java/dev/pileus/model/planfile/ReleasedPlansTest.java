@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.yaml.YamlReader;
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.internal.certificates.ClusterCertificateRequest;
-import dev.pileus.model.internal.resource.ResourceKinds;
-import dev.pileus.model.internal.wiring.Contexts;
-import dev.pileus.model.internal.wiring.Requests;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.repair.certificates.ClusterCertificateRequest;
+import dev.pileus.model.request.Contexts;
 import dev.pileus.model.request.PlanningContext;
-import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.request.Requests;
+import dev.pileus.model.resources.ResourceKinds;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -2,17 +2,17 @@ package dev.pileus.model.planfile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.internal.maintenance.ReplicaReadiness;
-import dev.pileus.model.internal.maintenance.ReplicaReadiness.Boot;
-import dev.pileus.model.internal.planning.PlanFacts;
-import dev.pileus.model.internal.state.ApartRules;
-import dev.pileus.model.internal.wiring.Contexts;
-import dev.pileus.model.plan.EvacuationMode;
-import dev.pileus.model.plan.Guest;
-import dev.pileus.model.plan.Scene;
-import dev.pileus.model.plan.Software;
+import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.state.ApartRules;
+import dev.pileus.model.forecast.EvacuationMode;
+import dev.pileus.model.forecast.Guest;
+import dev.pileus.model.forecast.Scene;
+import dev.pileus.model.forecast.Software;
+import dev.pileus.model.instances.move.ReplicaReadiness;
+import dev.pileus.model.instances.move.ReplicaReadiness.Boot;
+import dev.pileus.model.request.Contexts;
 import dev.pileus.model.request.MemberRequest;
-import dev.pileus.model.store.InstanceKey;
 import dev.pileus.model.text.Messages;
 import java.util.List;
 import java.util.Optional;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.yaml.YamlReader;
 import dev.pileus.api.yaml.YamlWriter;
+import dev.pileus.model.backup.store.BackupScope;
+import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.definitions.DefinitionRequest;
-import dev.pileus.model.internal.backup.store.BackupScope;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.ClusterRequest;
-import dev.pileus.model.store.Entity;
 import dev.pileus.trust.IdentityPem;
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;

@@ -2,13 +2,13 @@ package dev.pileus.model.planfile;
 
 import dev.pileus.api.Json;
 import dev.pileus.api.Server;
-import dev.pileus.model.plan.EvacuationMode;
-import dev.pileus.model.plan.Scene;
-import dev.pileus.model.plan.Software;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.forecast.EvacuationMode;
+import dev.pileus.model.forecast.Scene;
+import dev.pileus.model.forecast.Software;
 import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.request.PlanningContext;
-import dev.pileus.model.store.ClusterImage;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import java.time.Clock;

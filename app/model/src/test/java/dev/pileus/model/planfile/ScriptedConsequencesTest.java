@@ -1,17 +1,17 @@
 package dev.pileus.model.planfile;
 
-import static dev.pileus.model.placement.ScriptedScene.script;
+import static dev.pileus.model.settings.placement.ScriptedScene.script;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.internal.wiring.Contexts;
-import dev.pileus.model.placement.ScriptedScene;
-import dev.pileus.model.placement.ScriptletExample;
-import dev.pileus.model.plan.EvacuationMode;
-import dev.pileus.model.plan.Scene;
-import dev.pileus.model.plan.Software;
+import dev.pileus.model.forecast.EvacuationMode;
+import dev.pileus.model.forecast.Scene;
+import dev.pileus.model.forecast.Software;
 import dev.pileus.model.planfile.PlanFile.Consequence;
+import dev.pileus.model.request.Contexts;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.settings.placement.ScriptedScene;
+import dev.pileus.model.settings.placement.ScriptletExample;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -3,13 +3,13 @@ package dev.pileus.model.planfile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.StorageVolume;
-import dev.pileus.model.internal.wiring.Contexts;
-import dev.pileus.model.plan.Scene;
-import dev.pileus.model.plan.Software;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.forecast.Scene;
+import dev.pileus.model.forecast.Software;
 import dev.pileus.model.planfile.PlanFile.Consequence;
+import dev.pileus.model.request.Contexts;
 import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.request.VolumeRequest;
-import dev.pileus.model.store.Entity;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import java.time.Clock;

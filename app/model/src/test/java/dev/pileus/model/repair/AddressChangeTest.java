@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Product;
 import dev.pileus.model.change.PlannedChange.Outcome;
-import dev.pileus.model.internal.briefing.Briefings;
-import dev.pileus.model.plan.Scene;
-import dev.pileus.model.plan.Software;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.forecast.Scene;
+import dev.pileus.model.forecast.Software;
+import dev.pileus.model.members.Briefings;
 import dev.pileus.model.repair.RaftMembers.Holder;
-import dev.pileus.model.store.ClusterImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

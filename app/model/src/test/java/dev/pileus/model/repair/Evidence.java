@@ -1,11 +1,13 @@
 package dev.pileus.model.repair;
 
 import dev.pileus.api.Product;
-import dev.pileus.model.plan.Scene;
-import dev.pileus.model.plan.Software;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Trouble;
+import dev.pileus.model.forecast.Scene;
+import dev.pileus.model.forecast.Software;
+import dev.pileus.model.hosts.AdminCommands;
+import dev.pileus.model.hosts.MemberShell;
 import dev.pileus.model.repair.AnsweringMembers.Probes;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Trouble;
 import dev.pileus.trust.Fingerprint;
 import java.util.List;
 import java.util.Set;

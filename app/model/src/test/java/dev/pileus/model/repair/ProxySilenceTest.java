@@ -2,8 +2,8 @@ package dev.pileus.model.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.cluster.live.PortProbe;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
-import dev.pileus.model.store.PortProbe;
 import dev.pileus.trust.Fingerprint;
 import java.util.Optional;
 import java.util.Set;

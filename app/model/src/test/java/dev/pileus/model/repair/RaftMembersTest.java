@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.pileus.api.Product;
-import dev.pileus.model.plan.Scene;
-import dev.pileus.model.plan.Software;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.forecast.Scene;
+import dev.pileus.model.forecast.Software;
+import dev.pileus.model.hosts.AdminCommands;
+import dev.pileus.model.hosts.MemberShell;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
 import dev.pileus.model.repair.RaftMembers.Holder;
-import dev.pileus.model.store.ClusterImage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -13,6 +13,9 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
+import dev.pileus.model.hosts.AdminCommands;
+import dev.pileus.model.hosts.CommandShell;
+import dev.pileus.model.hosts.MemberShell;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -29,7 +32,7 @@ import java.util.Map;
 /// The script acts as LXD 5.21 does: an edit refuses a running daemon, a pending patch and a spare
 /// that becomes a voter, and writes a patch and an archive; a start loads an archive, and fails if
 /// there is a patch too. With the file `old` it writes no archive, like Incus and LXD 5.0.
-record StandInHost(Path folder) implements CommandShell {
+public record StandInHost(Path folder) implements CommandShell {
     static final Messages ENGLISH = new Messages(Language.ENGLISH, Clock.systemUTC());
 
     private static final String SCRIPT =

@@ -2,8 +2,8 @@ package dev.pileus.model.request;
 
 import static dev.pileus.model.request.PlanCase.planning;
 
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Entity;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -2,14 +2,13 @@ package dev.pileus.model.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.internal.network.ForwardKind;
-import dev.pileus.model.internal.network.JsonFields;
-import dev.pileus.model.internal.planning.PlanFacts;
-import dev.pileus.model.internal.planning.PlanRequest;
-import dev.pileus.model.internal.planning.Planner;
-import dev.pileus.model.internal.wiring.Requests;
-import dev.pileus.model.store.Peers;
+import dev.pileus.model.change.Planner;
+import dev.pileus.model.cluster.Peers;
+import dev.pileus.model.networks.ForwardKind;
+import dev.pileus.model.networks.JsonFields;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;

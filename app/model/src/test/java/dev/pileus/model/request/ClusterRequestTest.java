@@ -4,10 +4,10 @@ import static dev.pileus.model.request.PlanCase.planning;
 import static dev.pileus.model.request.SampleImages.incus;
 import static dev.pileus.model.request.SampleImages.lxd;
 
-import dev.pileus.model.join.NewCluster;
-import dev.pileus.model.plan.Scene;
-import dev.pileus.model.plan.Software;
-import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.forecast.Scene;
+import dev.pileus.model.forecast.Software;
+import dev.pileus.model.join.token.NewCluster;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;

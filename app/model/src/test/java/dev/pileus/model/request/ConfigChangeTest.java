@@ -7,13 +7,13 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.pileus.api.MemberUpdate;
 import dev.pileus.client.ServerClient;
-import dev.pileus.model.actions.Script;
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.StepPlan;
-import dev.pileus.model.config.ConfigDraft;
+import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.members.maintenance.Script;
+import dev.pileus.model.resources.edits.ConfigDraft;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,9 +6,9 @@ import static dev.pileus.model.request.SampleImages.lxd;
 
 import dev.pileus.api.Project;
 import dev.pileus.api.StoragePool;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.definitions.DefinitionRequest;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Entity;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -4,8 +4,8 @@ import static dev.pileus.model.request.LiveRequests.said;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.store.InstanceKey;
-import dev.pileus.model.store.Peers;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.Peers;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealContainers;

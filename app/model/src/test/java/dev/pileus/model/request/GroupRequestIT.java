@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.ClusterGroup;
 import dev.pileus.model.change.PlannedChange.Outcome;
-import dev.pileus.model.store.Link;
-import dev.pileus.model.store.Peers;
+import dev.pileus.model.cluster.Link;
+import dev.pileus.model.cluster.Peers;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealCluster;

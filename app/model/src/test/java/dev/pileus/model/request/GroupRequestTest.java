@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.ClusterGroup;
 import dev.pileus.api.Project;
-import dev.pileus.model.plan.Scene;
-import dev.pileus.model.store.ClusterImage;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.forecast.Scene;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

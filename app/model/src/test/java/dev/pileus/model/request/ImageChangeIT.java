@@ -4,8 +4,8 @@ import static dev.pileus.model.request.LiveRequests.said;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Image;
-import dev.pileus.model.store.Entity;
-import dev.pileus.model.store.Peers;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.Peers;
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.GuestImage;
 import dev.pileus.testkit.LxdCluster;

@@ -4,7 +4,7 @@ import static dev.pileus.model.request.PlanCase.planning;
 import static dev.pileus.model.request.SampleImages.incus;
 import static dev.pileus.model.request.SampleImages.lxd;
 
-import dev.pileus.model.store.Entity;
+import dev.pileus.model.cluster.Entity;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -2,13 +2,13 @@ package dev.pileus.model.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.internal.instances.iso.IsoRequest;
-import dev.pileus.model.internal.instances.iso.IsoVolumes;
-import dev.pileus.model.internal.planning.PlanFacts;
-import dev.pileus.model.internal.planning.Planner;
-import dev.pileus.model.store.Entity;
-import dev.pileus.model.store.InstanceKey;
-import dev.pileus.model.store.Peers;
+import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.Planner;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.Peers;
+import dev.pileus.model.instances.iso.IsoRequest;
+import dev.pileus.model.instances.iso.IsoVolumes;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.RealIncus;
 import java.nio.file.Files;

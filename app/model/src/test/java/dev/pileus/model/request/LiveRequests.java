@@ -5,22 +5,21 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.client.ServerClient;
 import dev.pileus.model.change.Consent;
+import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.PlanRuns;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.change.Planner;
+import dev.pileus.model.change.RunResult;
+import dev.pileus.model.change.readback.Poller;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.live.ClientSource;
+import dev.pileus.model.cluster.live.Intervals;
+import dev.pileus.model.cluster.live.LiveCluster;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
-import dev.pileus.model.internal.planning.PlanFacts;
-import dev.pileus.model.internal.planning.PlanRequest;
-import dev.pileus.model.internal.planning.Planner;
-import dev.pileus.model.internal.readback.Poller;
-import dev.pileus.model.internal.steps.PlanRuns;
-import dev.pileus.model.internal.steps.RunResult;
-import dev.pileus.model.internal.wiring.Requests;
-import dev.pileus.model.store.ClientSource;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Intervals;
-import dev.pileus.model.store.LiveCluster;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.testkit.RealCluster;
@@ -31,14 +30,14 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// Plans and runs requests on a real cluster, as a console does. Closes its client.
-final class LiveRequests implements AutoCloseable, PlannedChange.Progress {
+public final class LiveRequests implements AutoCloseable, PlannedChange.Progress {
 
     static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     final ServerClient client;
     private final LiveCluster live;
 
-    LiveRequests(ServerClient client) throws InterruptedException {
+    public LiveRequests(ServerClient client) throws InterruptedException {
         this.client = client;
         live =
                 LiveCluster.open(
@@ -62,15 +61,15 @@ final class LiveRequests implements AutoCloseable, PlannedChange.Progress {
     }
 
     /// Plans with the stock clients' own name for the server behind their socket.
-    PlannedChange plan(Plannable request) {
+    public PlannedChange plan(Plannable request) {
         return request.plan(image(), PlanningContext.of("local"));
     }
 
-    PlannedChange plan(PlanRequest request) {
+    public PlannedChange plan(PlanRequest request) {
         return Planner.plan(request, PlanFacts.of(image(), "local"));
     }
 
-    Outcome attempt(PlannedChange plan) {
+    public Outcome attempt(PlannedChange plan) {
         return attempt(plan, this);
     }
 
@@ -83,7 +82,7 @@ final class LiveRequests implements AutoCloseable, PlannedChange.Progress {
         return PlanRuns.run(runner, plan, Consent.to(plan), this);
     }
 
-    Outcome attempt(PlannedChange plan, PlannedChange.Progress progress) {
+    public Outcome attempt(PlannedChange plan, PlannedChange.Progress progress) {
         return new PlanRunner(client, () -> ConnectionMark.NONE)
                 .run(plan, Consent.to(plan), progress);
     }
@@ -95,17 +94,17 @@ final class LiveRequests implements AutoCloseable, PlannedChange.Progress {
         return outcome;
     }
 
-    Outcome run(PlannedChange plan) {
+    public Outcome run(PlannedChange plan) {
         var outcome = attempt(plan);
         assertThat(outcome.isDone()).as(said(outcome.remarks())).isTrue();
         return outcome;
     }
 
-    Outcome run(Plannable request) {
+    public Outcome run(Plannable request) {
         return run(plan(request));
     }
 
-    Outcome run(PlanRequest request) {
+    public Outcome run(PlanRequest request) {
         return run(plan(request));
     }
 
@@ -124,7 +123,7 @@ final class LiveRequests implements AutoCloseable, PlannedChange.Progress {
         }
     }
 
-    static String said(List<Remark> remarks) {
+    public static String said(List<Remark> remarks) {
         return remarks.stream()
                 .map(one -> PlanCase.ENGLISH.text(one.sentences()))
                 .collect(Collectors.joining(" "));

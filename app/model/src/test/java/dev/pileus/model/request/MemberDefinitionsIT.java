@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Profile.ProfileUpdate;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.Peers;
 import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.definitions.DefinitionRequest.Kind;
-import dev.pileus.model.internal.forms.FieldEdit;
-import dev.pileus.model.internal.resource.FieldChange;
-import dev.pileus.model.internal.resource.SharedConfig.Field;
-import dev.pileus.model.store.Entity;
-import dev.pileus.model.store.Peers;
+import dev.pileus.model.instances.forms.FieldEdit;
+import dev.pileus.model.resources.FieldChange;
+import dev.pileus.model.resources.SharedConfig.Field;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.RealLxd;

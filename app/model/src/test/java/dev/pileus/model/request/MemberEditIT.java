@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberUpdate;
-import dev.pileus.model.internal.status.WhatIf;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Peers;
+import dev.pileus.model.forecast.FailureImpact;
+import dev.pileus.model.forecast.status.WhatIf;
 import dev.pileus.model.members.MemberEdit;
-import dev.pileus.model.plan.FailureImpact;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Peers;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealCluster;

@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.client.ClientException;
-import dev.pileus.model.plan.Quorum;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Peers;
+import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.settings.RoleLimitForecast;
 import dev.pileus.model.settings.RoleLimitForecast.Role;
 import dev.pileus.model.settings.ServerKeys;
 import dev.pileus.model.settings.SettingCatalog;
 import dev.pileus.model.settings.SettingChange;
 import dev.pileus.model.settings.SettingValues;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Peers;
 import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;

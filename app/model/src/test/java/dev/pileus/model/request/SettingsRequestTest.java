@@ -5,8 +5,8 @@ import static dev.pileus.model.request.PlanCase.planning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.plan.Scene;
-import dev.pileus.model.plan.Software;
+import dev.pileus.model.forecast.Scene;
+import dev.pileus.model.forecast.Software;
 import dev.pileus.model.settings.SettingChange;
 import dev.pileus.model.text.Remark;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.pileus.model.request;
 
-import dev.pileus.model.store.Peers;
+import dev.pileus.model.cluster.Peers;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;

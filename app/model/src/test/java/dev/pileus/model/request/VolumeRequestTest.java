@@ -5,10 +5,10 @@ import static dev.pileus.model.request.SampleImages.incus;
 import static dev.pileus.model.request.SampleImages.lxd;
 
 import dev.pileus.api.StorageVolume;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.definitions.VolumeChange;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.store.Entity;
-import dev.pileus.model.store.InstanceKey;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -3,8 +3,8 @@ package dev.pileus.model.request;
 import static dev.pileus.model.request.PlanCase.planning;
 
 import dev.pileus.api.Warning;
-import dev.pileus.model.store.ClusterImage;
-import dev.pileus.model.warnings.WarningChange.Kind;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.definitions.warnings.WarningChange.Kind;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;

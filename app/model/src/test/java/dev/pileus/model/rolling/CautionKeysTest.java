@@ -2,10 +2,10 @@ package dev.pileus.model.rolling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.plan.Caution;
-import dev.pileus.model.plan.Doubt;
-import dev.pileus.model.store.InstanceKey;
-import dev.pileus.model.store.UnreadPart;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.UnreadPart;
+import dev.pileus.model.forecast.Caution;
+import dev.pileus.model.forecast.Doubt;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;

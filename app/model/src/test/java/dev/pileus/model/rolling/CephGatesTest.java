@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.cloud.CephStatus;
 import dev.pileus.cloud.Notice;
+import dev.pileus.model.forecast.EvacuationMode;
+import dev.pileus.model.forecast.FakeCeph;
 import dev.pileus.model.health.CephSurvey;
-import dev.pileus.model.plan.EvacuationMode;
-import dev.pileus.model.plan.FakeCeph;
 import dev.pileus.model.rolling.Hold.Choice;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.RollingRequest.Job;

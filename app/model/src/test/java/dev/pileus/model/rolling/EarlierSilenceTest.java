@@ -2,10 +2,10 @@ package dev.pileus.model.rolling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.plan.Scene;
-import dev.pileus.model.plan.Software;
-import dev.pileus.model.store.MemberImage;
-import dev.pileus.model.store.Reachability;
+import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.Reachability;
+import dev.pileus.model.forecast.Scene;
+import dev.pileus.model.forecast.Software;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

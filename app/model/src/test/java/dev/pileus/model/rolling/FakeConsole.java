@@ -3,7 +3,7 @@ package dev.pileus.model.rolling;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Product;
-import dev.pileus.model.repair.HostCommands;
+import dev.pileus.model.hosts.HostCommands;
 import dev.pileus.model.rolling.Hold.Choice;
 import dev.pileus.model.rolling.RollingRequest.Job;
 import dev.pileus.model.text.Language;

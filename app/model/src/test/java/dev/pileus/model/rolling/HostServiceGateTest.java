@@ -2,14 +2,14 @@ package dev.pileus.model.rolling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.plan.EvacuationMode;
+import dev.pileus.model.cluster.UnreadPart.Part;
+import dev.pileus.model.forecast.EvacuationMode;
+import dev.pileus.model.hosts.services.HostStatements;
+import dev.pileus.model.hosts.services.RecordedHosts;
 import dev.pileus.model.rolling.Hold.Choice;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.RollingRequest.Job;
 import dev.pileus.model.rolling.RollingRequest.Pace;
-import dev.pileus.model.services.internal.HostStatements;
-import dev.pileus.model.services.internal.RecordedHosts;
-import dev.pileus.model.store.UnreadPart.Part;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;

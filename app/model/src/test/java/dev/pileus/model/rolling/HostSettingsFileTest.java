@@ -3,8 +3,9 @@ package dev.pileus.model.rolling;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.pileus.model.rolling.internal.HostSettings;
-import dev.pileus.model.services.internal.HostStatements;
+import dev.pileus.model.hosts.HostAccess;
+import dev.pileus.model.hosts.HostSettings;
+import dev.pileus.model.hosts.services.HostStatements;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

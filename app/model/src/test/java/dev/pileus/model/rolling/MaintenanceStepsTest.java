@@ -3,12 +3,12 @@ package dev.pileus.model.rolling;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Instance;
-import dev.pileus.client.login.internal.LoginProblem;
-import dev.pileus.model.internal.text.LoginTexts;
-import dev.pileus.model.plan.Guest;
+import dev.pileus.client.login.LoginProblem;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.RollingRequest.Job;
-import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.text.LoginTexts;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

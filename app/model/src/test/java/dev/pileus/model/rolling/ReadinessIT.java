@@ -5,13 +5,14 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Product;
-import dev.pileus.model.internal.readiness.ReadinessCheck;
-import dev.pileus.model.repair.HostCommands;
+import dev.pileus.model.change.power.ReadinessCheck;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.Peers;
+import dev.pileus.model.hosts.HostAccess;
+import dev.pileus.model.hosts.HostCommands;
 import dev.pileus.model.rolling.Hold.Choice;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.RollingRequest.Job;
-import dev.pileus.model.store.InstanceKey;
-import dev.pileus.model.store.Peers;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.OwnCluster;
 import dev.pileus.testkit.RealIncus;

@@ -2,7 +2,8 @@ package dev.pileus.model.rolling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.rolling.internal.HostSettings;
+import dev.pileus.model.hosts.HostAccess;
+import dev.pileus.model.hosts.HostSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;

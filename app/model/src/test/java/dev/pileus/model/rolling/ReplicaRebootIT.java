@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.Product;
+import dev.pileus.model.hosts.HostAccess;
 import dev.pileus.model.rolling.RollingRequest.Job;
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.IncusCluster;

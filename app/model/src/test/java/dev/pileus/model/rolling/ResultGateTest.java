@@ -2,8 +2,8 @@ package dev.pileus.model.rolling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.internal.readback.ResultFinding;
-import dev.pileus.model.plan.Guest;
+import dev.pileus.model.change.readback.ResultFinding;
+import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.rolling.Hold.Choice;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.RollingRequest.Job;

@@ -2,11 +2,12 @@ package dev.pileus.model.rolling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.plan.Scene;
-import dev.pileus.model.plan.Software;
+import dev.pileus.model.cluster.UnreadPart;
+import dev.pileus.model.forecast.Scene;
+import dev.pileus.model.forecast.Software;
+import dev.pileus.model.hosts.HostAccess;
 import dev.pileus.model.rolling.RollingRequest.Job;
 import dev.pileus.model.rolling.RollingRequest.Pace;
-import dev.pileus.model.store.UnreadPart;
 import dev.pileus.testkit.Slow;
 import java.util.List;
 import java.util.stream.IntStream;

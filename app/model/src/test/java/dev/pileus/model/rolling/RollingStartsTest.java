@@ -2,14 +2,14 @@ package dev.pileus.model.rolling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.internal.briefing.RollingBriefings;
-import dev.pileus.model.internal.state.Observations;
-import dev.pileus.model.internal.state.StoredBackups;
-import dev.pileus.model.internal.ties.BridgeForwards;
-import dev.pileus.model.plan.Guest;
-import dev.pileus.model.plan.Scene;
-import dev.pileus.model.plan.Software;
-import dev.pileus.model.store.InstanceKey;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.Observations;
+import dev.pileus.model.cluster.state.StoredBackups;
+import dev.pileus.model.cluster.ties.BridgeForwards;
+import dev.pileus.model.forecast.Guest;
+import dev.pileus.model.forecast.Scene;
+import dev.pileus.model.forecast.Software;
+import dev.pileus.model.rolling.report.RollingBriefings;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import java.time.Clock;

@@ -3,9 +3,10 @@ package dev.pileus.model.rolling;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.pileus.client.internal.route.SshProblem;
+import dev.pileus.client.route.SshProblem;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
-import dev.pileus.model.plan.Guest;
+import dev.pileus.model.forecast.Guest;
+import dev.pileus.model.hosts.HostAccess;
 import dev.pileus.model.rolling.Hold.Choice;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.RollingRequest.Job;

@@ -3,8 +3,8 @@ package dev.pileus.model.rolling;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Product;
-import dev.pileus.model.plan.EvacuationMode;
-import dev.pileus.model.plan.FakeCeph;
+import dev.pileus.model.forecast.EvacuationMode;
+import dev.pileus.model.forecast.FakeCeph;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.MemberRun.StepState;
 import dev.pileus.model.rolling.RollingRequest.Job;

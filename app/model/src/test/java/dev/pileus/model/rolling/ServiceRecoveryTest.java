@@ -2,11 +2,11 @@ package dev.pileus.model.rolling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.hosts.services.HostStatements;
+import dev.pileus.model.hosts.services.RecordedHosts;
 import dev.pileus.model.rolling.Hold.Choice;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.RollingRequest.Job;
-import dev.pileus.model.services.internal.HostStatements;
-import dev.pileus.model.services.internal.RecordedHosts;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -3,10 +3,10 @@ package dev.pileus.model.rolling;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.pileus.model.repair.CommandShell;
-import dev.pileus.model.repair.HostCommands;
-import dev.pileus.model.repair.MemberShell;
-import dev.pileus.model.rolling.HostAccess.Host;
+import dev.pileus.model.hosts.CommandShell;
+import dev.pileus.model.hosts.HostAccess.Host;
+import dev.pileus.model.hosts.HostCommands;
+import dev.pileus.model.hosts.MemberShell;
 import dev.pileus.model.rolling.HostRunner.JobState;
 import dev.pileus.model.rolling.HostRunner.Reply;
 import dev.pileus.model.rolling.MemberRun.Step;

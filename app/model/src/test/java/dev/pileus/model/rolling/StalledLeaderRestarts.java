@@ -1,8 +1,8 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.plan.Doubt;
-import dev.pileus.model.store.FreshImage;
+import dev.pileus.model.cluster.live.FreshImage;
+import dev.pileus.model.forecast.Doubt;
 import dev.pileus.testkit.RealCluster;
 import java.time.Duration;
 import java.time.InstantSource;

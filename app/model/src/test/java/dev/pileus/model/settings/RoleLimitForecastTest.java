@@ -2,9 +2,9 @@ package dev.pileus.model.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.plan.Quorum;
-import dev.pileus.model.plan.Scene;
-import dev.pileus.model.plan.Software;
+import dev.pileus.model.forecast.Quorum;
+import dev.pileus.model.forecast.Scene;
+import dev.pileus.model.forecast.Software;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import java.time.Clock;

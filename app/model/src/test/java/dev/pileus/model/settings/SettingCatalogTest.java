@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.ConfigKeys;
 import dev.pileus.api.Json;
-import dev.pileus.model.plan.Scene;
-import dev.pileus.model.plan.Software;
-import dev.pileus.model.server.Capabilities;
+import dev.pileus.model.cluster.server.Capabilities;
+import dev.pileus.model.forecast.Scene;
+import dev.pileus.model.forecast.Software;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import java.time.Clock;

@@ -2,9 +2,9 @@ package dev.pileus.model.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.access.TrustTokenPlan;
-import dev.pileus.model.plan.Scene;
-import dev.pileus.model.plan.Software;
+import dev.pileus.model.forecast.Scene;
+import dev.pileus.model.forecast.Software;
+import dev.pileus.model.settings.access.TrustTokenPlan;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package dev.pileus.cli.base;
 
-import dev.pileus.base.internal.LimitedInput;
-import dev.pileus.base.internal.TerminalText;
+import dev.pileus.base.LimitedInput;
+import dev.pileus.base.TerminalText;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -1,12 +1,12 @@
 package dev.pileus.cli.cloud;
 
+import dev.pileus.base.AtomicFile;
 import dev.pileus.cli.base.CommandException;
 import dev.pileus.cli.base.Terminal;
 import dev.pileus.cloud.plan.CloudPlan;
 import dev.pileus.cloud.preseed.CloudPreseed;
 import dev.pileus.cloud.session.LanLookup;
 import dev.pileus.cloud.session.Passphrase;
-import dev.pileus.trust.files.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;

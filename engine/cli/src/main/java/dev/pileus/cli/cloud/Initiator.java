@@ -1,7 +1,7 @@
 package dev.pileus.cli.cloud;
 
-import dev.pileus.base.internal.IpLiterals;
-import dev.pileus.base.internal.Subnet;
+import dev.pileus.base.IpLiterals;
+import dev.pileus.base.Subnet;
 import dev.pileus.cloud.CephServices;
 import dev.pileus.cloud.CloudHost;
 import dev.pileus.cloud.HostReport;

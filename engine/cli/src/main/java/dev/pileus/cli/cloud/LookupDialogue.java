@@ -1,6 +1,6 @@
 package dev.pileus.cli.cloud;
 
-import dev.pileus.base.internal.Retry;
+import dev.pileus.base.Retry;
 import dev.pileus.cli.base.CommandException;
 import dev.pileus.cli.base.Dialogue;
 import dev.pileus.client.HostAddress;

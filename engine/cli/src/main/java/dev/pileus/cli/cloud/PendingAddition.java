@@ -1,7 +1,7 @@
 package dev.pileus.cli.cloud;
 
+import dev.pileus.base.AtomicFile;
 import dev.pileus.cli.base.CommandException;
-import dev.pileus.trust.files.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

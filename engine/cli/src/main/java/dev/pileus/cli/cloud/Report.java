@@ -1,6 +1,6 @@
 package dev.pileus.cli.cloud;
 
-import dev.pileus.base.internal.Sizes;
+import dev.pileus.base.Sizes;
 import dev.pileus.cli.base.TextTable;
 import dev.pileus.cloud.Notice;
 import java.io.PrintWriter;

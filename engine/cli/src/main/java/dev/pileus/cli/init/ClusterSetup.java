@@ -3,7 +3,7 @@ package dev.pileus.cli.init;
 import dev.pileus.api.InvalidTokenException;
 import dev.pileus.api.JoinToken;
 import dev.pileus.api.Operation;
-import dev.pileus.base.internal.LimitedInput;
+import dev.pileus.base.LimitedInput;
 import dev.pileus.cli.base.CommandException;
 import dev.pileus.cli.init.Preseed.PreseedStep;
 import dev.pileus.client.Accepted;

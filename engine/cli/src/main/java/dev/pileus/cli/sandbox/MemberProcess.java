@@ -1,7 +1,7 @@
 package dev.pileus.cli.sandbox;
 
-import dev.pileus.base.internal.Retry;
-import dev.pileus.base.internal.ThisSystem;
+import dev.pileus.base.Retry;
+import dev.pileus.base.ThisSystem;
 import dev.pileus.cli.base.CommandException;
 import dev.pileus.cli.base.DaemonLock;
 import dev.pileus.cli.sandbox.SandboxFolder.SandboxMember;

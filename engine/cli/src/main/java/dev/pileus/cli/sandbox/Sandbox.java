@@ -1,6 +1,6 @@
 package dev.pileus.cli.sandbox;
 
-import dev.pileus.base.internal.Subprocess;
+import dev.pileus.base.Subprocess;
 import dev.pileus.cli.base.CommandException;
 import dev.pileus.cli.sandbox.SandboxFolder.SandboxMember;
 import dev.pileus.client.ClientSettings;

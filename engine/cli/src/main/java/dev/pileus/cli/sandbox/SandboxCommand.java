@@ -1,7 +1,7 @@
 package dev.pileus.cli.sandbox;
 
-import dev.pileus.base.internal.EngineLauncher;
-import dev.pileus.base.internal.SandboxLocation;
+import dev.pileus.base.EngineLauncher;
+import dev.pileus.base.SandboxLocation;
 import dev.pileus.cli.base.CommandException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

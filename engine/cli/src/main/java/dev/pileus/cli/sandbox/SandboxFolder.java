@@ -3,10 +3,10 @@ package dev.pileus.cli.sandbox;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import dev.pileus.base.internal.ThisSystem;
+import dev.pileus.base.DirectoryMounts;
+import dev.pileus.base.DirectoryTree;
+import dev.pileus.base.ThisSystem;
 import dev.pileus.cli.base.CommandException;
-import dev.pileus.trust.files.DirectoryMounts;
-import dev.pileus.trust.files.DirectoryTree;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;

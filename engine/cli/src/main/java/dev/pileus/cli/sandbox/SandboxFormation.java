@@ -4,7 +4,7 @@ import dev.pileus.api.ClusterGroup;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Operation;
 import dev.pileus.api.TrustToken;
-import dev.pileus.base.internal.Retry;
+import dev.pileus.base.Retry;
 import dev.pileus.cli.base.CommandException;
 import dev.pileus.cli.sandbox.SandboxFolder.SandboxMember;
 import dev.pileus.client.Accepted;

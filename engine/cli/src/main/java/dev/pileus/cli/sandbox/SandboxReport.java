@@ -2,7 +2,7 @@ package dev.pileus.cli.sandbox;
 
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Instance;
-import dev.pileus.base.internal.ThisSystem;
+import dev.pileus.base.ThisSystem;
 import dev.pileus.cli.sandbox.SandboxFolder.SandboxMember;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ClientSettings;

@@ -2,7 +2,7 @@ package dev.pileus.cli.sandbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.base.internal.SandboxLocation;
+import dev.pileus.base.SandboxLocation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,5 @@
 package dev.pileus.client.images;
 
-import dev.pileus.client.images.internal.CatalogEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

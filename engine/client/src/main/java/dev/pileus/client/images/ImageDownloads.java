@@ -2,7 +2,7 @@ package dev.pileus.client.images;
 
 import dev.pileus.api.Json;
 import dev.pileus.api.NewImage;
-import dev.pileus.base.internal.TimeSlice;
+import dev.pileus.base.TimeSlice;
 import dev.pileus.client.HostAddress;
 import dev.pileus.client.ProxySettings;
 import dev.pileus.trust.Fingerprint;

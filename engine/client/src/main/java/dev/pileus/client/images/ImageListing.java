@@ -3,7 +3,6 @@ package dev.pileus.client.images;
 import dev.pileus.api.Image;
 import dev.pileus.api.Instance;
 import dev.pileus.api.NewImage;
-import dev.pileus.client.images.internal.CatalogEntry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

@@ -1,7 +1,6 @@
 package dev.pileus.client.images;
 
-import dev.pileus.base.internal.TimeSlice;
-import dev.pileus.client.images.internal.CatalogEntry;
+import dev.pileus.base.TimeSlice;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Comparator;

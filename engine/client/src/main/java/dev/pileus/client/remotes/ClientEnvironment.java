@@ -1,6 +1,6 @@
 package dev.pileus.client.remotes;
 
-import dev.pileus.base.internal.ProcessVariables;
+import dev.pileus.base.ProcessVariables;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;

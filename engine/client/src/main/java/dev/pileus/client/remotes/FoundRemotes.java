@@ -1,6 +1,5 @@
 package dev.pileus.client.remotes;
 
-import dev.pileus.client.remotes.internal.ImageRemote;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,10 @@
 package dev.pileus.client.remotes;
 
-import dev.pileus.base.internal.CommaList;
-import dev.pileus.base.internal.FileNames;
+import dev.pileus.base.CommaList;
+import dev.pileus.base.FileNames;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.remotes.FoundRemotes.ConfigProblem;
 import dev.pileus.client.remotes.Remote.Authentication;
-import dev.pileus.client.remotes.internal.ImageRemote;
 import dev.pileus.trust.Authority;
 import dev.pileus.trust.IdentityException;
 import dev.pileus.trust.IdentityFiles;

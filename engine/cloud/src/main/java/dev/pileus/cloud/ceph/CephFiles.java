@@ -1,9 +1,9 @@
 package dev.pileus.cloud.ceph;
 
-import dev.pileus.base.internal.DurableFiles;
+import dev.pileus.base.DirectoryTree;
+import dev.pileus.base.DurableFiles;
 import dev.pileus.cloud.CloudException;
 import dev.pileus.cloud.Notice;
-import dev.pileus.trust.files.DirectoryTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

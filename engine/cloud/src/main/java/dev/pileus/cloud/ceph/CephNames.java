@@ -1,6 +1,6 @@
 package dev.pileus.cloud.ceph;
 
-import dev.pileus.base.internal.Subnet;
+import dev.pileus.base.Subnet;
 import dev.pileus.cloud.CloudException;
 import dev.pileus.cloud.Notice;
 import java.net.Inet6Address;

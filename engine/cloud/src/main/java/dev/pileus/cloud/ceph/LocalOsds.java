@@ -1,6 +1,6 @@
 package dev.pileus.cloud.ceph;
 
-import dev.pileus.base.internal.DurableFiles;
+import dev.pileus.base.DurableFiles;
 import dev.pileus.cloud.CloudException;
 import dev.pileus.cloud.DiskChoice;
 import dev.pileus.cloud.os.Programs;

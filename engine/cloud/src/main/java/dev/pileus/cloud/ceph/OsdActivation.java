@@ -1,6 +1,6 @@
 package dev.pileus.cloud.ceph;
 
-import dev.pileus.base.internal.PackagedText;
+import dev.pileus.base.PackagedText;
 import java.util.List;
 
 /// Lets an OSD find its disk at every start. A script looks for the disk with the OSD's label and

@@ -1,6 +1,6 @@
 package dev.pileus.cloud.discovery;
 
-import dev.pileus.base.internal.Subnet;
+import dev.pileus.base.Subnet;
 import dev.pileus.cloud.CloudException;
 import java.math.BigInteger;
 import java.net.NetworkInterface;

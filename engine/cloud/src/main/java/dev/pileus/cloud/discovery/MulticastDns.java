@@ -1,6 +1,6 @@
 package dev.pileus.cloud.discovery;
 
-import dev.pileus.base.internal.IpLiterals;
+import dev.pileus.base.IpLiterals;
 import dev.pileus.client.HostAddress;
 import java.io.IOException;
 import java.time.Duration;

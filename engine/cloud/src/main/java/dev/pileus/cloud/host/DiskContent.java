@@ -1,7 +1,7 @@
 package dev.pileus.cloud.host;
 
 import dev.pileus.api.Json;
-import dev.pileus.base.internal.Sha256;
+import dev.pileus.base.Sha256;
 import dev.pileus.cloud.CloudException;
 import dev.pileus.cloud.Notice;
 import dev.pileus.cloud.os.Programs;

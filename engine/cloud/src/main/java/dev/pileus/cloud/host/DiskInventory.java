@@ -1,6 +1,6 @@
 package dev.pileus.cloud.host;
 
-import dev.pileus.base.internal.BlockDeviceWriters;
+import dev.pileus.base.BlockDeviceWriters;
 import dev.pileus.cloud.CloudException;
 import dev.pileus.cloud.HostReport.Disk;
 import dev.pileus.cloud.HostReport.Disk.State;

@@ -1,9 +1,9 @@
 package dev.pileus.cloud.host;
 
 import dev.pileus.api.Json;
+import dev.pileus.base.AtomicFile;
 import dev.pileus.cloud.CloudException;
 import dev.pileus.cloud.Notice;
-import dev.pileus.trust.files.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -1,7 +1,7 @@
 package dev.pileus.cloud.host;
 
-import dev.pileus.base.internal.IdmapSupport;
-import dev.pileus.base.internal.VersionNumber;
+import dev.pileus.base.IdmapSupport;
+import dev.pileus.base.VersionNumber;
 import dev.pileus.cloud.CephSetup;
 import dev.pileus.cloud.HostReport.Feature;
 import dev.pileus.cloud.Notice;

@@ -1,6 +1,6 @@
 package dev.pileus.cloud.os;
 
-import dev.pileus.base.internal.Subprocess;
+import dev.pileus.base.Subprocess;
 import dev.pileus.cloud.CloudException;
 import dev.pileus.cloud.Notice;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.pileus.cloud.plan;
 
 import dev.pileus.api.MemberConfigKey;
-import dev.pileus.base.internal.Subnet;
+import dev.pileus.base.Subnet;
 import dev.pileus.cloud.CephAdmin;
 import dev.pileus.cloud.CephSetup;
 import dev.pileus.cloud.CloudException;

@@ -1,7 +1,7 @@
 package dev.pileus.cloud.plan;
 
 import dev.pileus.api.Product;
-import dev.pileus.base.internal.Subnet;
+import dev.pileus.base.Subnet;
 import dev.pileus.cloud.CephAdmin;
 import dev.pileus.cloud.CloudSpec;
 import dev.pileus.cloud.DiskChoice;

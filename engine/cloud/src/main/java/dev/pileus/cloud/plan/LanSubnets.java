@@ -1,7 +1,7 @@
 package dev.pileus.cloud.plan;
 
-import dev.pileus.base.internal.IpLiterals;
-import dev.pileus.base.internal.Subnet;
+import dev.pileus.base.IpLiterals;
+import dev.pileus.base.Subnet;
 import dev.pileus.cloud.HostReport;
 import java.net.InetAddress;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.pileus.cloud.plan;
 
-import dev.pileus.base.internal.Subnet;
+import dev.pileus.base.Subnet;
 import dev.pileus.cloud.CephAdmin;
 import dev.pileus.cloud.CephStatus;
 import dev.pileus.cloud.CloudSpec;

@@ -2,7 +2,7 @@ package dev.pileus.cloud.plan;
 
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.StoragePool;
-import dev.pileus.base.internal.Subnet;
+import dev.pileus.base.Subnet;
 import dev.pileus.cloud.CloudSpec;
 import dev.pileus.cloud.ClusterFacts;
 import dev.pileus.cloud.HostReport;

@@ -2,7 +2,7 @@ package dev.pileus.cloud.preseed;
 
 import dev.pileus.api.yaml.YamlException;
 import dev.pileus.api.yaml.YamlReader;
-import dev.pileus.base.internal.Subnet;
+import dev.pileus.base.Subnet;
 import dev.pileus.cloud.CloudException;
 import dev.pileus.cloud.CloudSpec;
 import dev.pileus.cloud.HostReport;

@@ -1,6 +1,6 @@
 package dev.pileus.cloud.preseed;
 
-import dev.pileus.base.internal.Sizes;
+import dev.pileus.base.Sizes;
 import dev.pileus.cloud.CloudException;
 import dev.pileus.cloud.HostReport.Disk;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.pileus.cloud.preseed;
 
-import dev.pileus.base.internal.Sizes;
+import dev.pileus.base.Sizes;
 import java.util.Optional;
 import java.util.regex.Pattern;
 

@@ -1,8 +1,8 @@
 package dev.pileus.cloud.preseed;
 
 import dev.pileus.api.yaml.YamlNode;
-import dev.pileus.base.internal.IpLiterals;
-import dev.pileus.base.internal.Subnet;
+import dev.pileus.base.IpLiterals;
+import dev.pileus.base.Subnet;
 import dev.pileus.cloud.CloudException;
 import java.util.List;
 import java.util.Locale;

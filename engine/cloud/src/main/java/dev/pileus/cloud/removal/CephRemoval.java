@@ -3,7 +3,7 @@ package dev.pileus.cloud.removal;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.MemberUpdate;
-import dev.pileus.base.internal.Retry;
+import dev.pileus.base.Retry;
 import dev.pileus.client.ServerApi;
 import dev.pileus.cloud.CephAdmin;
 import dev.pileus.cloud.CephServices;

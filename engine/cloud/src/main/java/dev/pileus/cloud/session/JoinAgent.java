@@ -1,6 +1,6 @@
 package dev.pileus.cloud.session;
 
-import dev.pileus.base.internal.IpLiterals;
+import dev.pileus.base.IpLiterals;
 import dev.pileus.client.HostAddress;
 import dev.pileus.cloud.CephAdmin;
 import dev.pileus.cloud.CephSetup;

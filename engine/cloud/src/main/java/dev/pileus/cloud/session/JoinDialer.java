@@ -1,6 +1,6 @@
 package dev.pileus.cloud.session;
 
-import dev.pileus.base.internal.IpLiterals;
+import dev.pileus.base.IpLiterals;
 import dev.pileus.client.HostAddress;
 import dev.pileus.cloud.Notice;
 import dev.pileus.cloud.session.JoinMessages.Refusal;

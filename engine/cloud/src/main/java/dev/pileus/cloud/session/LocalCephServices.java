@@ -1,7 +1,7 @@
 package dev.pileus.cloud.session;
 
 import dev.pileus.api.ClusterMember;
-import dev.pileus.client.internal.route.SshTunnel;
+import dev.pileus.client.route.SshTunnel;
 import dev.pileus.cloud.CephServices;
 import dev.pileus.cloud.CloudException;
 import dev.pileus.cloud.CloudHost;

@@ -1,6 +1,6 @@
 package dev.pileus.cloud.session;
 
-import dev.pileus.base.internal.PackagedText;
+import dev.pileus.base.PackagedText;
 import dev.pileus.cloud.CloudException;
 import java.security.SecureRandom;
 import java.text.Normalizer;

@@ -1,6 +1,6 @@
 package dev.pileus.cloud.session;
 
-import dev.pileus.base.internal.DurableFiles;
+import dev.pileus.base.DurableFiles;
 import dev.pileus.cloud.CloudException;
 import dev.pileus.cloud.Notice;
 import dev.pileus.cloud.wire.FrameChannel;

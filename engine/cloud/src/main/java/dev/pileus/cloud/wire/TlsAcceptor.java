@@ -1,6 +1,6 @@
 package dev.pileus.cloud.wire;
 
-import dev.pileus.base.internal.Retry;
+import dev.pileus.base.Retry;
 import dev.pileus.cloud.CloudException;
 import dev.pileus.cloud.Notice;
 import dev.pileus.trust.ClientIdentity;

@@ -3,7 +3,7 @@ package dev.pileus.cloud.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.pileus.base.internal.Subnet;
+import dev.pileus.base.Subnet;
 import dev.pileus.client.HostAddress;
 import dev.pileus.cloud.CloudException;
 import java.net.InetAddress;

@@ -1,7 +1,7 @@
 package dev.pileus.database.migration;
 
-import dev.pileus.base.internal.DurableFiles;
-import dev.pileus.base.internal.PackagedText;
+import dev.pileus.base.DurableFiles;
+import dev.pileus.base.PackagedText;
 import dev.pileus.database.Batch;
 import dev.pileus.database.DatabaseException;
 import dev.pileus.database.WriteOutcome;

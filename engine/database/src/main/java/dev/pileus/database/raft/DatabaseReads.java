@@ -1,7 +1,7 @@
 package dev.pileus.database.raft;
 
-import dev.pileus.base.internal.Deadline;
-import dev.pileus.base.internal.SharedTimer;
+import dev.pileus.base.Deadline;
+import dev.pileus.base.SharedTimer;
 import dev.pileus.database.Database.Query;
 import dev.pileus.database.DatabaseException;
 import dev.pileus.database.DatabaseException.NoLeaderException;

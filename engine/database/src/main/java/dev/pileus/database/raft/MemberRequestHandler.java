@@ -1,6 +1,6 @@
 package dev.pileus.database.raft;
 
-import dev.pileus.base.internal.Deadline;
+import dev.pileus.base.Deadline;
 import dev.pileus.database.DatabaseException;
 import dev.pileus.database.DatabaseException.NoLeaderException;
 import dev.pileus.database.raft.Proposers.Submission;

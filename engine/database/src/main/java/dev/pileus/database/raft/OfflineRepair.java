@@ -1,6 +1,6 @@
 package dev.pileus.database.raft;
 
-import dev.pileus.base.internal.DurableFiles;
+import dev.pileus.base.DurableFiles;
 import dev.pileus.database.Database.Query;
 import dev.pileus.database.DatabaseException;
 import dev.pileus.database.raft.DatabaseFolder.FolderLock;

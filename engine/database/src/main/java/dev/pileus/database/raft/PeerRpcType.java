@@ -1,7 +1,7 @@
 package dev.pileus.database.raft;
 
+import dev.pileus.database.raft.ratis.AppenderSignal;
 import dev.pileus.database.raft.ratis.VoteResponder;
-import dev.pileus.database.raft.ratis.internal.AppenderSignal;
 import dev.pileus.database.raft.wire.ChannelClients;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

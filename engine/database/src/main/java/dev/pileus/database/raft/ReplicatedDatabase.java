@@ -1,6 +1,6 @@
 package dev.pileus.database.raft;
 
-import dev.pileus.base.internal.Deadline;
+import dev.pileus.base.Deadline;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Database;
 import dev.pileus.database.Database.ChangeSubscription;

@@ -1,6 +1,6 @@
 package dev.pileus.database.raft;
 
-import dev.pileus.base.internal.Deadline;
+import dev.pileus.base.Deadline;
 import dev.pileus.database.DatabaseException;
 import dev.pileus.database.raft.codec.ByteWriter;
 import dev.pileus.database.raft.wire.RequestKind;

@@ -1,6 +1,6 @@
 package dev.pileus.database.raft;
 
-import dev.pileus.base.internal.Deadline;
+import dev.pileus.base.Deadline;
 import dev.pileus.database.raft.GroupView.Leadership;
 import dev.pileus.database.raft.wire.WireException;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.pileus.database.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.base.internal.Deadline;
+import dev.pileus.base.Deadline;
 import dev.pileus.database.Database.TableListener;
 import java.time.Duration;
 import java.util.Set;

@@ -2,7 +2,7 @@ package dev.pileus.domain.backups;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Json;
-import dev.pileus.api.internal.backups.BackupMetadata;
+import dev.pileus.api.backups.BackupMetadata;
 import dev.pileus.api.yaml.YamlNode;
 import dev.pileus.domain.backups.Archives.ArchiveContents;
 import java.time.Instant;

@@ -2,9 +2,9 @@ package dev.pileus.domain.backups;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.NewBackup;
-import dev.pileus.base.internal.Sizes;
+import dev.pileus.base.Sizes;
 import dev.pileus.database.Database;
-import dev.pileus.domain.caller.internal.CompressionLimits;
+import dev.pileus.domain.caller.CompressionLimits;
 import dev.pileus.domain.config.ConfigValues;
 import dev.pileus.domain.events.EventHub;
 import dev.pileus.domain.instances.Restrictions;

@@ -1,8 +1,8 @@
 package dev.pileus.domain.config;
 
 import dev.pileus.api.TrustToken;
+import dev.pileus.domain.options.UnsupportedKeys;
 import dev.pileus.domain.options.ValueRule;
-import dev.pileus.domain.options.internal.UnsupportedKeys;
 import dev.pileus.scriptlet.PlacementScriptlet;
 import dev.pileus.scriptlet.ScriptletException;
 import dev.pileus.scriptlet.ScriptletThreads;

@@ -2,7 +2,7 @@ package dev.pileus.domain.copies;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Json;
-import dev.pileus.base.internal.Sizes;
+import dev.pileus.base.Sizes;
 import dev.pileus.domain.operations.Progress;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,7 +2,7 @@ package dev.pileus.domain.images;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.ApiException;
-import dev.pileus.base.internal.TimeSlice;
+import dev.pileus.base.TimeSlice;
 import dev.pileus.database.Database;
 import dev.pileus.database.Reader;
 import dev.pileus.domain.Parallel;

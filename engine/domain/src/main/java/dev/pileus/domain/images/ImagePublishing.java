@@ -5,7 +5,7 @@ import dev.pileus.api.NewImage;
 import dev.pileus.api.Operation;
 import dev.pileus.database.Database;
 import dev.pileus.domain.KeyedLocks;
-import dev.pileus.domain.caller.internal.CompressionLimits;
+import dev.pileus.domain.caller.CompressionLimits;
 import dev.pileus.domain.config.ConfigValues;
 import dev.pileus.domain.instances.Containers;
 import dev.pileus.domain.instances.InstanceVolumes;

@@ -1,7 +1,7 @@
 package dev.pileus.domain.instances;
 
-import dev.pileus.domain.profiles.internal.IdMapping;
-import dev.pileus.domain.profiles.internal.UnixDevice;
+import dev.pileus.domain.profiles.IdMapping;
+import dev.pileus.domain.profiles.UnixDevice;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.pileus.domain.instances;
 
 import dev.pileus.api.InstanceState;
-import dev.pileus.domain.profiles.internal.UnixDevice;
+import dev.pileus.domain.profiles.UnixDevice;
 import dev.pileus.domain.proxies.ProxyDevice;
 import java.time.Duration;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.pileus.domain.members;
 
+import dev.pileus.base.AtomicFile;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Database;
-import dev.pileus.trust.files.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package dev.pileus.domain.networks;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.base.internal.Subnet;
+import dev.pileus.base.Subnet;
 import dev.pileus.domain.options.ValueRule;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;

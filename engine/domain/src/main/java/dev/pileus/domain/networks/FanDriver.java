@@ -1,6 +1,6 @@
 package dev.pileus.domain.networks;
 
-import dev.pileus.base.internal.Subnet;
+import dev.pileus.base.Subnet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

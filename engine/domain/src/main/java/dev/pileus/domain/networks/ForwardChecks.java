@@ -2,8 +2,8 @@ package dev.pileus.domain.networks;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.NetworkForward;
-import dev.pileus.base.internal.IpLiterals;
-import dev.pileus.base.internal.Subnet;
+import dev.pileus.base.IpLiterals;
+import dev.pileus.base.Subnet;
 import dev.pileus.database.Reader;
 import dev.pileus.domain.definitions.Definition;
 import dev.pileus.domain.members.MembersReader;

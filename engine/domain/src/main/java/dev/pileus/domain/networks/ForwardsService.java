@@ -3,7 +3,7 @@ package dev.pileus.domain.networks;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.NetworkForward;
 import dev.pileus.api.NetworkForward.ForwardUpdate;
-import dev.pileus.base.internal.IpLiterals;
+import dev.pileus.base.IpLiterals;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Database;
 import dev.pileus.database.Decision;

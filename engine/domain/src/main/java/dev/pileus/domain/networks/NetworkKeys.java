@@ -2,8 +2,8 @@ package dev.pileus.domain.networks;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.domain.options.Options;
+import dev.pileus.domain.options.UnsupportedKeys;
 import dev.pileus.domain.options.ValueRule;
-import dev.pileus.domain.options.internal.UnsupportedKeys;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

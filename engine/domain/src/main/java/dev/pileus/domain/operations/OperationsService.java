@@ -2,7 +2,7 @@ package dev.pileus.domain.operations;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Operation;
-import dev.pileus.base.internal.Deadline;
+import dev.pileus.base.Deadline;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Database;
 import dev.pileus.database.DatabaseException;

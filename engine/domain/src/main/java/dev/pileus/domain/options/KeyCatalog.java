@@ -1,6 +1,6 @@
 package dev.pileus.domain.options;
 
-import dev.pileus.base.internal.PackagedText;
+import dev.pileus.base.PackagedText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

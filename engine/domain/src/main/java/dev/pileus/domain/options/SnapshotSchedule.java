@@ -1,7 +1,7 @@
 package dev.pileus.domain.options;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.base.internal.CronExpression;
+import dev.pileus.base.CronExpression;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Locale;

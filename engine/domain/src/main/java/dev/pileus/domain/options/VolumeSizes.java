@@ -1,7 +1,7 @@
 package dev.pileus.domain.options;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.base.internal.Sizes;
+import dev.pileus.base.Sizes;
 import java.util.List;
 import java.util.Map;
 

@@ -3,7 +3,7 @@ package dev.pileus.domain.placement;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Flags;
-import dev.pileus.base.internal.CommaList;
+import dev.pileus.base.CommaList;
 import dev.pileus.database.Reader;
 import dev.pileus.domain.groups.GroupMembership;
 import dev.pileus.domain.members.Member;

@@ -3,7 +3,6 @@ package dev.pileus.domain.profiles;
 import static dev.pileus.domain.options.ValueRule.anything;
 
 import dev.pileus.domain.options.Options;
-import dev.pileus.domain.profiles.internal.UnixDevice;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

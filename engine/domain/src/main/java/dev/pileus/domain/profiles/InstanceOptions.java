@@ -9,15 +9,14 @@ import static dev.pileus.domain.options.ValueRule.sizeOrPercent;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Flags;
-import dev.pileus.base.internal.CommaList;
-import dev.pileus.base.internal.Sizes;
+import dev.pileus.base.CommaList;
+import dev.pileus.base.Sizes;
 import dev.pileus.domain.config.Expiry;
 import dev.pileus.domain.options.Options;
 import dev.pileus.domain.options.SnapshotPattern;
 import dev.pileus.domain.options.SnapshotSchedule;
+import dev.pileus.domain.options.UnsupportedKeys;
 import dev.pileus.domain.options.ValueRule;
-import dev.pileus.domain.options.internal.UnsupportedKeys;
-import dev.pileus.domain.profiles.internal.IdMapping;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

@@ -8,11 +8,11 @@ import static dev.pileus.domain.options.ValueRule.oneOf;
 import static dev.pileus.domain.options.ValueRule.size;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.base.internal.Sizes;
+import dev.pileus.base.Sizes;
+import dev.pileus.domain.options.IdRange;
 import dev.pileus.domain.options.Options;
+import dev.pileus.domain.options.UnsupportedKeys;
 import dev.pileus.domain.options.ValueRule;
-import dev.pileus.domain.options.internal.IdRange;
-import dev.pileus.domain.options.internal.UnsupportedKeys;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,6 +1,6 @@
 package dev.pileus.domain.storage;
 
-import dev.pileus.base.internal.Sizes;
+import dev.pileus.base.Sizes;
 import dev.pileus.database.Reader;
 import dev.pileus.domain.config.Expiry;
 import dev.pileus.domain.definitions.Definition;

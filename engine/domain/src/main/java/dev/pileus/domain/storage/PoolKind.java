@@ -2,8 +2,8 @@ package dev.pileus.domain.storage;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.StoragePool;
-import dev.pileus.base.internal.FileNames;
-import dev.pileus.base.internal.ThisSystem;
+import dev.pileus.base.FileNames;
+import dev.pileus.base.ThisSystem;
 import dev.pileus.database.Reader;
 import dev.pileus.domain.Urls;
 import dev.pileus.domain.definitions.Definition;

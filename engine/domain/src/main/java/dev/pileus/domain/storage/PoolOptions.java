@@ -2,9 +2,9 @@ package dev.pileus.domain.storage;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.domain.options.Options;
+import dev.pileus.domain.options.UnsupportedKeys;
 import dev.pileus.domain.options.ValueRule;
 import dev.pileus.domain.options.VolumeSizes;
-import dev.pileus.domain.options.internal.UnsupportedKeys;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package dev.pileus.domain.storage;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.MemberState.Usage;
-import dev.pileus.base.internal.Sizes;
+import dev.pileus.base.Sizes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;

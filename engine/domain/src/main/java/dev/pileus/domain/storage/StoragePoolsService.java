@@ -6,7 +6,7 @@ import dev.pileus.api.MemberConfigKey;
 import dev.pileus.api.MemberState.PoolUsage;
 import dev.pileus.api.StoragePool;
 import dev.pileus.api.StoragePool.NewStoragePool;
-import dev.pileus.base.internal.ExpiringValue;
+import dev.pileus.base.ExpiringValue;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Database;
 import dev.pileus.database.Reader;

@@ -1,13 +1,13 @@
 package dev.pileus.domain.transfer;
 
 import dev.pileus.domain.KeyedLocks.Held;
+import dev.pileus.domain.storage.ImportQuota;
 import dev.pileus.domain.storage.PoolVolume;
 import dev.pileus.domain.storage.SnapshotFiles.Taking;
 import dev.pileus.domain.storage.VolumeDriver;
 import dev.pileus.domain.storage.VolumeMoves;
 import dev.pileus.domain.storage.VolumeName.Purpose;
 import dev.pileus.domain.storage.VolumeSettings;
-import dev.pileus.domain.storage.internal.ImportQuota;
 import java.util.List;
 
 /// Brings a volume up to date with a source volume. All differences are applied to a clone first,

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.api.ApiException;
 import dev.pileus.database.Batch;
 import dev.pileus.database.DatabaseException.NoLeaderException;
-import dev.pileus.domain.instances.lifecycle.internal.Autostart;
+import dev.pileus.domain.instances.lifecycle.Autostart;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Warning;
 import dev.pileus.domain.TestDatabase;
-import dev.pileus.domain.confinement.internal.Confinement;
-import dev.pileus.domain.confinement.internal.ConfinementWarnings;
+import dev.pileus.domain.confinement.Confinement;
+import dev.pileus.domain.confinement.ConfinementWarnings;
 import dev.pileus.domain.warnings.WarningsService;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.pileus.domain.instances;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.domain.instances.Containers.LiveDevices;
-import dev.pileus.domain.profiles.internal.UnixDevice;
+import dev.pileus.domain.profiles.UnixDevice;
 import dev.pileus.domain.proxies.ProxyDevice;
 import java.util.ArrayList;
 import java.util.HashSet;

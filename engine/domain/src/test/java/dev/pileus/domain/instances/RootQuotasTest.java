@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.database.Batch;
-import dev.pileus.domain.quotas.internal.SizeWarnings;
+import dev.pileus.domain.quotas.SizeWarnings;
 import dev.pileus.domain.storage.VolumeDriver;
 import dev.pileus.domain.warnings.WarningType;
 import dev.pileus.domain.warnings.WarningsService;

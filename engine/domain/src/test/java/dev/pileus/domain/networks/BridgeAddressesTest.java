@@ -2,7 +2,7 @@ package dev.pileus.domain.networks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.base.internal.Subnet;
+import dev.pileus.base.Subnet;
 import dev.pileus.domain.networks.BridgeAddresses.Family;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.domain.TestDatabase;
 import dev.pileus.domain.ThisMember;
-import dev.pileus.domain.networks.internal.NetworkWarnings;
 import dev.pileus.domain.warnings.WarningType;
 import dev.pileus.domain.warnings.WarningsService;
 import java.time.InstantSource;

@@ -2,7 +2,6 @@ package dev.pileus.domain.options;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.domain.options.internal.UnsupportedKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,7 @@ package dev.pileus.domain.options;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import dev.pileus.base.internal.PackagedText;
-import dev.pileus.domain.options.internal.UnsupportedKeys;
+import dev.pileus.base.PackagedText;
 import dev.pileus.domain.profiles.Devices;
 import dev.pileus.domain.profiles.InstanceOptions;
 import java.util.Map;

@@ -2,7 +2,6 @@ package dev.pileus.domain.profiles;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import dev.pileus.domain.profiles.internal.UnixDevice;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

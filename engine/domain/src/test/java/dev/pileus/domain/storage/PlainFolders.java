@@ -1,8 +1,8 @@
 package dev.pileus.domain.storage;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.base.DirectoryTree;
 import dev.pileus.domain.instances.creation.RootVolumeFiller;
-import dev.pileus.trust.files.DirectoryTree;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -9,7 +9,6 @@ import dev.pileus.domain.peers.LocalPeers;
 import dev.pileus.domain.storage.PoolVolume;
 import dev.pileus.domain.storage.VolumeName;
 import dev.pileus.domain.storage.VolumeSettings;
-import dev.pileus.domain.volumes.internal.UnknownDataWarnings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

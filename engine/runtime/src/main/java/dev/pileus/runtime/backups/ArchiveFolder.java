@@ -1,8 +1,9 @@
 package dev.pileus.runtime.backups;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.base.internal.DurableFiles;
-import dev.pileus.base.internal.TimeSlice;
+import dev.pileus.base.DirectoryTree;
+import dev.pileus.base.DurableFiles;
+import dev.pileus.base.TimeSlice;
 import dev.pileus.domain.backups.Archives;
 import dev.pileus.domain.backups.Archives.ArchiveWriter;
 import dev.pileus.domain.backups.Archives.UploadedArchive;
@@ -10,7 +11,6 @@ import dev.pileus.domain.transfer.VolumeDifferences;
 import dev.pileus.runtime.FileModes;
 import dev.pileus.runtime.LinuxOnly;
 import dev.pileus.runtime.images.Compression;
-import dev.pileus.trust.files.DirectoryTree;
 import java.io.EOFException;
 import java.io.FileOutputStream;
 import java.io.IOException;

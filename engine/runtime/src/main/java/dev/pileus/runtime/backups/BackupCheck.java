@@ -2,8 +2,8 @@ package dev.pileus.runtime.backups;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.yaml.YamlReader;
-import dev.pileus.base.internal.tar.TarEntry;
-import dev.pileus.base.internal.tar.ZeroRuns;
+import dev.pileus.base.tar.TarEntry;
+import dev.pileus.base.tar.ZeroRuns;
 import dev.pileus.domain.backups.ArchiveKind;
 import dev.pileus.runtime.SeparateJvm;
 import dev.pileus.runtime.images.Compression;

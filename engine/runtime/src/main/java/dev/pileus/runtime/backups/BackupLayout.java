@@ -1,6 +1,6 @@
 package dev.pileus.runtime.backups;
 
-import dev.pileus.base.internal.tar.ZeroRuns;
+import dev.pileus.base.tar.ZeroRuns;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.pileus.runtime.backups;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.base.internal.tar.TarRepair;
+import dev.pileus.base.tar.TarRepair;
 import dev.pileus.domain.backups.Archives.ArchiveWriter;
 import dev.pileus.runtime.HostPipe;
 import dev.pileus.runtime.LiveTar;

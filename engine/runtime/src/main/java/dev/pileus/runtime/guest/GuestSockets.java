@@ -1,10 +1,10 @@
 package dev.pileus.runtime.guest;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.base.internal.DurableFiles;
+import dev.pileus.base.DirectoryTree;
+import dev.pileus.base.DurableFiles;
 import dev.pileus.domain.guest.GuestApi;
 import dev.pileus.runtime.FileModes;
-import dev.pileus.trust.files.DirectoryTree;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;

@@ -2,7 +2,7 @@ package dev.pileus.runtime.images;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.runtime.HostPipe;
-import dev.pileus.runtime.apparmor.internal.ArchiveSandbox;
+import dev.pileus.runtime.apparmor.ArchiveSandbox;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,9 +1,10 @@
 package dev.pileus.runtime.images;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.base.internal.DurableFiles;
-import dev.pileus.base.internal.Sha256;
-import dev.pileus.base.internal.TimeSlice;
+import dev.pileus.base.DirectoryTree;
+import dev.pileus.base.DurableFiles;
+import dev.pileus.base.Sha256;
+import dev.pileus.base.TimeSlice;
 import dev.pileus.domain.images.ImageFiles;
 import dev.pileus.domain.images.ImageFiles.ImageFile;
 import dev.pileus.domain.images.ImageFiles.ImageUpload;
@@ -11,7 +12,6 @@ import dev.pileus.domain.images.ImageFiles.InspectedImage;
 import dev.pileus.domain.images.ImageManifest;
 import dev.pileus.runtime.FileModes;
 import dev.pileus.runtime.LinuxOnly;
-import dev.pileus.trust.files.DirectoryTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

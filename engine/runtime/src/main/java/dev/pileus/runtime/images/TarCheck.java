@@ -1,12 +1,12 @@
 package dev.pileus.runtime.images;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.base.internal.tar.AmbiguousEntryException;
-import dev.pileus.base.internal.tar.TarEntry;
-import dev.pileus.base.internal.tar.TarReader;
+import dev.pileus.base.tar.AmbiguousEntryException;
+import dev.pileus.base.tar.TarEntry;
+import dev.pileus.base.tar.TarReader;
 import dev.pileus.runtime.HostPipe;
 import dev.pileus.runtime.SeparateJvm;
-import dev.pileus.runtime.apparmor.internal.ArchiveSandbox;
+import dev.pileus.runtime.apparmor.ArchiveSandbox;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.pileus.runtime.images;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.base.internal.Deadline;
+import dev.pileus.base.Deadline;
 import dev.pileus.domain.instances.ImageTemplates;
 import dev.pileus.domain.instances.InstanceVolume;
 import dev.pileus.domain.instances.StoredInstance;

@@ -1,13 +1,13 @@
 package dev.pileus.runtime.lxc;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.base.internal.Sha256;
+import dev.pileus.base.DirectoryTree;
+import dev.pileus.base.Sha256;
 import dev.pileus.domain.Interrupts;
-import dev.pileus.domain.profiles.internal.UnixDevice;
+import dev.pileus.domain.profiles.UnixDevice;
 import dev.pileus.runtime.HostProgram;
 import dev.pileus.runtime.files.FileOwners;
 import dev.pileus.runtime.posix.DeviceNumber;
-import dev.pileus.trust.files.DirectoryTree;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

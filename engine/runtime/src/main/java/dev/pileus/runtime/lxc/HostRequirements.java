@@ -1,6 +1,6 @@
 package dev.pileus.runtime.lxc;
 
-import dev.pileus.base.internal.ThisSystem;
+import dev.pileus.base.ThisSystem;
 import dev.pileus.domain.instances.ContainerSpec;
 import dev.pileus.runtime.HostFiles;
 import dev.pileus.runtime.HostProgram;

@@ -1,7 +1,7 @@
 package dev.pileus.runtime.lxc;
 
 import dev.pileus.domain.instances.ContainerSpec;
-import dev.pileus.domain.profiles.internal.IdMapping;
+import dev.pileus.domain.profiles.IdMapping;
 import dev.pileus.runtime.HostFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;

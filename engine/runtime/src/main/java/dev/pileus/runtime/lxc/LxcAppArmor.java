@@ -1,9 +1,9 @@
 package dev.pileus.runtime.lxc;
 
-import dev.pileus.base.internal.Sha256;
+import dev.pileus.base.Sha256;
 import dev.pileus.domain.instances.ContainerSpec;
-import dev.pileus.runtime.apparmor.internal.AppArmor;
-import dev.pileus.runtime.apparmor.internal.ContainerProfile;
+import dev.pileus.runtime.apparmor.AppArmor;
+import dev.pileus.runtime.apparmor.ContainerProfile;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Optional;

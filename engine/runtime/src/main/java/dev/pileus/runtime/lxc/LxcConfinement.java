@@ -1,8 +1,8 @@
 package dev.pileus.runtime.lxc;
 
-import dev.pileus.domain.confinement.internal.Confinement;
+import dev.pileus.domain.confinement.Confinement;
 import dev.pileus.domain.instances.Containers;
-import dev.pileus.runtime.apparmor.internal.AppArmor;
+import dev.pileus.runtime.apparmor.AppArmor;
 import java.nio.file.Files;
 import java.util.Optional;
 import java.util.Set;

@@ -5,7 +5,7 @@ import dev.pileus.domain.instances.ContainerSpec;
 import dev.pileus.domain.instances.Containers.LiveDevices;
 import dev.pileus.domain.instances.Pids;
 import dev.pileus.domain.instances.files.FileProblem;
-import dev.pileus.domain.profiles.internal.UnixDevice;
+import dev.pileus.domain.profiles.UnixDevice;
 import dev.pileus.domain.proxies.ProxyDevice;
 import dev.pileus.runtime.files.ContainerFiles.MountPoints;
 import dev.pileus.runtime.network.ContainerInterfaces;

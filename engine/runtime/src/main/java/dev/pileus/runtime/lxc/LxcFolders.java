@@ -1,8 +1,8 @@
 package dev.pileus.runtime.lxc;
 
-import dev.pileus.base.internal.Sha256;
+import dev.pileus.base.DirectoryTree;
+import dev.pileus.base.Sha256;
 import dev.pileus.runtime.FileModes;
-import dev.pileus.trust.files.DirectoryTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -2,7 +2,7 @@ package dev.pileus.runtime.lxc;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.domain.instances.ContainerSpec;
-import dev.pileus.runtime.seccomp.internal.SeccompServer;
+import dev.pileus.runtime.seccomp.SeccompServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;

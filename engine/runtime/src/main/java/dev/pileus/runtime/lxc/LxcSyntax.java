@@ -1,7 +1,7 @@
 package dev.pileus.runtime.lxc;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.base.internal.ProgramResult;
+import dev.pileus.base.ProgramResult;
 import dev.pileus.domain.Interrupts;
 import dev.pileus.domain.caller.Caller;
 import dev.pileus.runtime.HostProgram;

@@ -1,7 +1,7 @@
 package dev.pileus.runtime.lxc;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.base.internal.ShellWords;
+import dev.pileus.base.ShellWords;
 import dev.pileus.runtime.HostProgram;
 import java.io.IOException;
 import java.io.RandomAccessFile;

@@ -2,7 +2,7 @@ package dev.pileus.runtime.lxc;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.domain.instances.ContainerSpec;
-import dev.pileus.domain.profiles.internal.IdMapping;
+import dev.pileus.domain.profiles.IdMapping;
 import dev.pileus.runtime.HostFiles;
 import java.util.ArrayList;
 import java.util.Comparator;

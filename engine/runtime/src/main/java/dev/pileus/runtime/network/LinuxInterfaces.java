@@ -2,7 +2,7 @@ package dev.pileus.runtime.network;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Network.NetworkState;
-import dev.pileus.base.internal.IpLiterals;
+import dev.pileus.base.IpLiterals;
 import dev.pileus.domain.networks.HostInterfaces;
 import dev.pileus.runtime.HostFiles;
 import java.net.Inet4Address;

@@ -1,8 +1,8 @@
 package dev.pileus.runtime.storage;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.base.internal.DurableFiles;
-import dev.pileus.base.internal.ProgramResult;
+import dev.pileus.base.DurableFiles;
+import dev.pileus.base.ProgramResult;
 import dev.pileus.domain.Interrupts;
 import dev.pileus.domain.instances.creation.RootVolumeFiller.RootFolders;
 import dev.pileus.runtime.FileModes;

@@ -2,7 +2,7 @@ package dev.pileus.runtime.storage;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Flags;
-import dev.pileus.base.internal.BlockDeviceWriters;
+import dev.pileus.base.BlockDeviceWriters;
 import dev.pileus.domain.options.VolumeSizes;
 import java.io.IOException;
 import java.io.RandomAccessFile;

@@ -1,7 +1,7 @@
 package dev.pileus.runtime.storage;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.base.internal.ProgramResult;
+import dev.pileus.base.ProgramResult;
 import dev.pileus.domain.Interrupts;
 import dev.pileus.runtime.HostProgram;
 import java.time.Duration;

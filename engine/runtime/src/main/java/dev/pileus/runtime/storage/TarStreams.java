@@ -1,11 +1,11 @@
 package dev.pileus.runtime.storage;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.base.internal.Sha256;
-import dev.pileus.base.internal.TimeSlice;
+import dev.pileus.base.Sha256;
+import dev.pileus.base.TimeSlice;
 import dev.pileus.runtime.HostPipe;
 import dev.pileus.runtime.LiveTar;
-import dev.pileus.runtime.apparmor.internal.ArchiveSandbox;
+import dev.pileus.runtime.apparmor.ArchiveSandbox;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

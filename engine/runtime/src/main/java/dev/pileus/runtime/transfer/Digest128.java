@@ -1,6 +1,6 @@
 package dev.pileus.runtime.transfer;
 
-import dev.pileus.base.internal.Sha256;
+import dev.pileus.base.Sha256;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.pileus.base.internal.tar.AmbiguousEntryException;
-import dev.pileus.base.internal.tar.TarReader;
-import dev.pileus.base.internal.tar.TarRepair;
+import dev.pileus.base.tar.AmbiguousEntryException;
+import dev.pileus.base.tar.TarReader;
+import dev.pileus.base.tar.TarRepair;
 import dev.pileus.runtime.HostPipe;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

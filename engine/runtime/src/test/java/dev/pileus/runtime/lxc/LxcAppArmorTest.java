@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.domain.instances.ContainerSpec;
-import dev.pileus.runtime.apparmor.internal.AppArmorHost;
+import dev.pileus.runtime.apparmor.AppArmorHost;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.domain.instances.ContainerSpec;
-import dev.pileus.domain.profiles.internal.IdMapping;
+import dev.pileus.domain.profiles.IdMapping;
 import dev.pileus.runtime.FakeHost;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.pileus.server.cluster;
 
-import dev.pileus.base.internal.Retry;
+import dev.pileus.base.Retry;
 import dev.pileus.database.Database;
 import dev.pileus.database.Database.ChangeSubscription;
 import dev.pileus.database.Database.TableListener;

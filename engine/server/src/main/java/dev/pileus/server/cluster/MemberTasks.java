@@ -1,7 +1,7 @@
 package dev.pileus.server.cluster;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
-import dev.pileus.base.internal.Retry;
+import dev.pileus.base.Retry;
 import dev.pileus.database.Database.ChangeSubscription;
 import dev.pileus.database.DatabaseException;
 import dev.pileus.domain.members.Heartbeats;

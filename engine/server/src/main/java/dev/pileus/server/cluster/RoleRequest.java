@@ -2,7 +2,7 @@ package dev.pileus.server.cluster;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.ApiException;
-import dev.pileus.base.internal.Retry;
+import dev.pileus.base.Retry;
 import dev.pileus.domain.members.roles.DatabaseRole;
 import dev.pileus.domain.peers.Message;
 import dev.pileus.domain.peers.Peers;

@@ -1,7 +1,7 @@
 package dev.pileus.server.http;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.base.internal.Sha256;
+import dev.pileus.base.Sha256;
 
 /// Computes and checks ETags: the SHA-256 of the JSON of a document's editable fields. See section
 /// 1.3 of `engine/docs/contract.md`.

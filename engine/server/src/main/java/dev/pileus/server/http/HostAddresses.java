@@ -1,6 +1,6 @@
 package dev.pileus.server.http;
 
-import dev.pileus.base.internal.ThisSystem;
+import dev.pileus.base.ThisSystem;
 import dev.pileus.domain.config.ListenAddress;
 import java.net.Inet6Address;
 import java.net.InetAddress;

@@ -1,6 +1,6 @@
 package dev.pileus.server.http;
 
-import dev.pileus.base.internal.Deadline;
+import dev.pileus.base.Deadline;
 import dev.pileus.server.http.Socket.SocketHandler;
 import dev.pileus.server.http.Socket.SocketMessage;
 import java.nio.ByteBuffer;

@@ -1,8 +1,8 @@
 package dev.pileus.server.http;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.base.internal.Deadline;
-import dev.pileus.base.internal.TimeSlice;
+import dev.pileus.base.Deadline;
+import dev.pileus.base.TimeSlice;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

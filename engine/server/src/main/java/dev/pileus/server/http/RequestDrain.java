@@ -1,6 +1,6 @@
 package dev.pileus.server.http;
 
-import dev.pileus.base.internal.Retry;
+import dev.pileus.base.Retry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

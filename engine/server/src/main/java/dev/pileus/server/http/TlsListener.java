@@ -1,8 +1,8 @@
 package dev.pileus.server.http;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.base.internal.ExpiringValue;
-import dev.pileus.base.internal.Retry;
+import dev.pileus.base.ExpiringValue;
+import dev.pileus.base.Retry;
 import dev.pileus.domain.config.ListenAddress;
 import dev.pileus.domain.config.Listener;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.pileus.server.http;
 
-import dev.pileus.base.internal.PortFile;
+import dev.pileus.base.PortFile;
 import dev.pileus.runtime.FileModes;
 import java.io.IOException;
 import java.nio.file.FileSystem;

@@ -1,6 +1,6 @@
 package dev.pileus.server.peers;
 
-import dev.pileus.trust.files.DirectoryTree;
+import dev.pileus.base.DirectoryTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package dev.pileus.server.peers;
 import dev.pileus.api.Event;
 import dev.pileus.api.Json;
 import dev.pileus.api.MemberRole;
-import dev.pileus.base.internal.Sha256;
+import dev.pileus.base.Sha256;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ClientSettings;
 import dev.pileus.client.Endpoint;

@@ -1,6 +1,6 @@
 package dev.pileus.server.peers;
 
-import dev.pileus.base.internal.Deadline;
+import dev.pileus.base.Deadline;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package dev.pileus.server.peers;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.base.internal.Retry;
+import dev.pileus.base.Retry;
 import dev.pileus.domain.members.Member;
 import dev.pileus.domain.members.MembersService;
 import dev.pileus.server.http.ApiResponse;

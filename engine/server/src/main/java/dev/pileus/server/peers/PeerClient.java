@@ -3,7 +3,7 @@ package dev.pileus.server.peers;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Envelope;
 import dev.pileus.api.Json;
-import dev.pileus.base.internal.Retry;
+import dev.pileus.base.Retry;
 import dev.pileus.domain.Interrupts;
 import dev.pileus.domain.caller.Caller;
 import dev.pileus.domain.members.ClusterSettings;

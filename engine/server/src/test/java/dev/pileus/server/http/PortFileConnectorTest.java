@@ -3,7 +3,7 @@ package dev.pileus.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import dev.pileus.base.internal.PortFile;
+import dev.pileus.base.PortFile;
 import dev.pileus.domain.caller.Caller;
 import java.io.IOException;
 import java.net.Socket;

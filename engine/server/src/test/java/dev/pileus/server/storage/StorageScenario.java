@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.pileus.base.DirectoryMounts;
 import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.Command.CommandFailedException;
@@ -11,7 +12,6 @@ import dev.pileus.testkit.PeerMember;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealContainers;
 import dev.pileus.testkit.RealPileus;
-import dev.pileus.trust.files.DirectoryMounts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -18,7 +18,7 @@ class ChangeRankingTest {
                     test(
                             "app/model",
                             "model/rolling/RebootIT",
-                            "import dev.pileus.model.store.Image;"),
+                            "import dev.pileus.model.cluster.Image;"),
                     test("engine/server", "server/BridgesIT", "sets dhcp leases weekly"),
                     test("engine/server", "server/ExportsIT", "packs archives"));
 

@@ -1,6 +1,6 @@
 package dev.pileus.model.rolling.report;
 
-import dev.pileus.model.rolling.HostAccess;
+import dev.pileus.model.hosts.HostAccess;
 import dev.pileus.model.rolling.MemberRun;
 import dev.pileus.model.rolling.RollingPlan;
 import dev.pileus.model.rolling.RollingRequest;

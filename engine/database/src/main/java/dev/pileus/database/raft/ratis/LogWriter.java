@@ -1,8 +1,7 @@
 package dev.pileus.database.raft.ratis;
 
-import dev.pileus.base.internal.Deadline;
-import dev.pileus.base.internal.Retry;
-import dev.pileus.database.raft.ratis.internal.PrivateFields;
+import dev.pileus.base.Deadline;
+import dev.pileus.base.Retry;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.locks.Condition;

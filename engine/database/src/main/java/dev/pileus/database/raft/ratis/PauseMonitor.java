@@ -1,6 +1,5 @@
 package dev.pileus.database.raft.ratis;
 
-import dev.pileus.database.raft.ratis.internal.PrivateFields;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.JvmPauseMonitor;
 import org.slf4j.Logger;

@@ -1,6 +1,6 @@
 package dev.pileus.database.raft.ratis;
 
-import dev.pileus.base.internal.DurableFiles;
+import dev.pileus.base.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,6 +1,6 @@
 package dev.pileus.database.raft.wire;
 
-import dev.pileus.base.internal.SharedTimer;
+import dev.pileus.base.SharedTimer;
 import dev.pileus.database.raft.wire.ChannelClients.PeerChannel;
 import dev.pileus.database.raft.wire.Frame.FrameWriter;
 import java.io.BufferedInputStream;

@@ -2,7 +2,6 @@ package dev.pileus.database.raft.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.database.raft.ratis.internal.NoMetrics;
 import javax.management.ObjectName;
 import org.apache.ratis.metrics.MetricRegistries;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;

@@ -1,6 +1,6 @@
 package dev.pileus.domain.instances.exec;
 
-import dev.pileus.base.internal.Retry;
+import dev.pileus.base.Retry;
 import dev.pileus.domain.operations.OperationChannels.OperationChannel;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

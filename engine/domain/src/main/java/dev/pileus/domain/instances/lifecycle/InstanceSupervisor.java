@@ -12,7 +12,6 @@ import dev.pileus.domain.instances.Containers;
 import dev.pileus.domain.instances.Instances;
 import dev.pileus.domain.instances.InstancesRepository;
 import dev.pileus.domain.instances.StoredInstance;
-import dev.pileus.domain.instances.lifecycle.internal.Autostart;
 import dev.pileus.domain.instances.power.InstanceRemoval;
 import dev.pileus.domain.instances.power.InstanceRunner;
 import dev.pileus.domain.members.MembersReader;

@@ -7,7 +7,7 @@ import dev.pileus.domain.instances.StoredInstance;
 import dev.pileus.domain.instances.rules.DiskSources;
 import dev.pileus.domain.profiles.Devices;
 import dev.pileus.domain.profiles.InstanceOptions;
-import dev.pileus.domain.profiles.internal.UnixDevice;
+import dev.pileus.domain.profiles.UnixDevice;
 import dev.pileus.domain.proxies.ProxyDevice;
 import java.util.ArrayDeque;
 import java.util.Deque;

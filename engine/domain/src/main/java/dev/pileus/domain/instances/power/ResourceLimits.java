@@ -1,7 +1,7 @@
 package dev.pileus.domain.instances.power;
 
 import dev.pileus.api.Flags;
-import dev.pileus.base.internal.Sizes;
+import dev.pileus.base.Sizes;
 import dev.pileus.domain.instances.ContainerSpec;
 import dev.pileus.domain.instances.ContainerSpec.CpuShare;
 import dev.pileus.domain.options.ValueRule;

@@ -1,7 +1,7 @@
 package dev.pileus.domain.instances.rules;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.base.internal.Sizes;
+import dev.pileus.base.Sizes;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Reader;
 import dev.pileus.domain.instances.InstanceVolumes;
@@ -9,9 +9,9 @@ import dev.pileus.domain.instances.Instances;
 import dev.pileus.domain.options.VolumeSizes;
 import dev.pileus.domain.projects.Projects;
 import dev.pileus.domain.projects.StoredProject;
+import dev.pileus.domain.storage.ImportQuota;
 import dev.pileus.domain.storage.PoolDefaults;
 import dev.pileus.domain.storage.VolumeSettings;
-import dev.pileus.domain.storage.internal.ImportQuota;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

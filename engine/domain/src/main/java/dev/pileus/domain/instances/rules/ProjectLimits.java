@@ -1,7 +1,7 @@
 package dev.pileus.domain.instances.rules;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.base.internal.Sizes;
+import dev.pileus.base.Sizes;
 import dev.pileus.domain.instances.StoredInstance;
 import dev.pileus.domain.projects.StoredProject;
 import java.util.Collection;

@@ -1,12 +1,12 @@
 package dev.pileus.runtime.network.bridge;
 
-import dev.pileus.base.internal.Retry;
+import dev.pileus.base.Retry;
 import dev.pileus.domain.networks.NetworkDriver.Lease;
 import dev.pileus.domain.networks.NicAddresses;
 import dev.pileus.domain.networks.Reservation;
 import dev.pileus.domain.networks.StaticLease;
-import dev.pileus.runtime.apparmor.internal.AppArmor;
-import dev.pileus.runtime.apparmor.internal.DnsmasqProfile;
+import dev.pileus.runtime.apparmor.AppArmor;
+import dev.pileus.runtime.apparmor.DnsmasqProfile;
 import dev.pileus.runtime.network.HostCommand;
 import dev.pileus.runtime.posix.HostProcess;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.pileus.runtime.network.bridge;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Network.NetworkState;
-import dev.pileus.base.internal.CommaList;
+import dev.pileus.base.CommaList;
 import dev.pileus.domain.networks.Fan;
 import dev.pileus.domain.networks.FanDriver;
 import dev.pileus.domain.networks.FanKeys;

@@ -2,8 +2,8 @@ package dev.pileus.runtime.network.bridge;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Flags;
-import dev.pileus.base.internal.CommaList;
-import dev.pileus.base.internal.Subnet;
+import dev.pileus.base.CommaList;
+import dev.pileus.base.Subnet;
 import dev.pileus.domain.networks.LocalNetwork;
 import dev.pileus.domain.options.Options;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.pileus.runtime.network.bridge;
 
-import dev.pileus.base.internal.DurableFiles;
+import dev.pileus.base.DurableFiles;
 import dev.pileus.domain.networks.Reservation;
 import dev.pileus.domain.networks.StaticLease;
 import dev.pileus.runtime.FileModes;

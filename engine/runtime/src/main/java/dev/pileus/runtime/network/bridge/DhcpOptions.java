@@ -1,7 +1,7 @@
 package dev.pileus.runtime.network.bridge;
 
-import dev.pileus.base.internal.CommaList;
-import dev.pileus.base.internal.IpLiterals;
+import dev.pileus.base.CommaList;
+import dev.pileus.base.IpLiterals;
 import dev.pileus.domain.networks.LocalNetwork;
 import java.util.ArrayList;
 import java.util.List;

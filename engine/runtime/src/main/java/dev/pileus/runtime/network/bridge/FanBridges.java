@@ -3,8 +3,8 @@ package dev.pileus.runtime.network.bridge;
 import static dev.pileus.runtime.network.LinuxInterfaces.NET;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.base.internal.DurableFiles;
-import dev.pileus.base.internal.Subnet;
+import dev.pileus.base.DurableFiles;
+import dev.pileus.base.Subnet;
 import dev.pileus.domain.networks.Fan;
 import dev.pileus.domain.networks.FanDriver;
 import dev.pileus.domain.networks.LocalNetwork;

@@ -1,6 +1,6 @@
 package dev.pileus.runtime.network.bridge;
 
-import dev.pileus.base.internal.IpLiterals;
+import dev.pileus.base.IpLiterals;
 import dev.pileus.domain.networks.ForwardRule;
 import dev.pileus.domain.networks.LocalNetwork;
 import java.net.Inet6Address;

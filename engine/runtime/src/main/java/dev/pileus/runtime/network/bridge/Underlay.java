@@ -3,7 +3,7 @@ package dev.pileus.runtime.network.bridge;
 import static dev.pileus.runtime.network.LinuxInterfaces.NET;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.base.internal.Subnet;
+import dev.pileus.base.Subnet;
 import dev.pileus.domain.networks.Fan;
 import dev.pileus.runtime.HostFiles;
 import dev.pileus.runtime.network.HostCommand;

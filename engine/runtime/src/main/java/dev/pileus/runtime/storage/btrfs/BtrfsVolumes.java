@@ -2,7 +2,7 @@ package dev.pileus.runtime.storage.btrfs;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.MemberState.Usage;
-import dev.pileus.base.internal.DurableFiles;
+import dev.pileus.base.DurableFiles;
 import dev.pileus.domain.storage.DriverFeatures;
 import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.VolumeName;

@@ -1,7 +1,7 @@
 package dev.pileus.runtime.storage.btrfs;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.base.internal.Sizes;
+import dev.pileus.base.Sizes;
 import dev.pileus.runtime.storage.PoolDevice;
 import dev.pileus.runtime.storage.dir.PoolFolder;
 import dev.pileus.runtime.storage.labels.LoopFile;

@@ -2,7 +2,7 @@ package dev.pileus.runtime.storage.ceph;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Json;
-import dev.pileus.base.internal.ProgramResult;
+import dev.pileus.base.ProgramResult;
 import dev.pileus.domain.options.Options;
 import dev.pileus.domain.options.ValueRule;
 import dev.pileus.runtime.storage.StorageTool;

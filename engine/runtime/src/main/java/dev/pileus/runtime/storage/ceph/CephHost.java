@@ -1,9 +1,9 @@
 package dev.pileus.runtime.storage.ceph;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.base.internal.Deadline;
-import dev.pileus.base.internal.ProgramResult;
-import dev.pileus.base.internal.Retry;
+import dev.pileus.base.Deadline;
+import dev.pileus.base.ProgramResult;
+import dev.pileus.base.Retry;
 import dev.pileus.domain.Interrupts;
 import dev.pileus.runtime.HostProgram;
 import dev.pileus.runtime.storage.StorageTool;

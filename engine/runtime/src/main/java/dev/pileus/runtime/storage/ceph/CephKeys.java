@@ -1,7 +1,7 @@
 package dev.pileus.runtime.storage.ceph;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.base.internal.Sizes;
+import dev.pileus.base.Sizes;
 import dev.pileus.domain.options.Options;
 import dev.pileus.domain.options.ValueRule;
 import java.util.ArrayList;

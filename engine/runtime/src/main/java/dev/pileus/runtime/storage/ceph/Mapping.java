@@ -1,7 +1,7 @@
 package dev.pileus.runtime.storage.ceph;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.base.internal.Retry;
+import dev.pileus.base.Retry;
 import dev.pileus.runtime.HostFiles;
 import dev.pileus.runtime.storage.PathLocks;
 import java.nio.charset.StandardCharsets;

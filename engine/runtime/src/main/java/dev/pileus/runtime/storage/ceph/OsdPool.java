@@ -7,7 +7,7 @@ import static dev.pileus.runtime.storage.ceph.CephClient.RBD;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.MemberState.PoolUsage;
 import dev.pileus.api.MemberState.Usage;
-import dev.pileus.base.internal.Retry;
+import dev.pileus.base.Retry;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;

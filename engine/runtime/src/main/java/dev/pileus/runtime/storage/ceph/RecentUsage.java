@@ -2,7 +2,7 @@ package dev.pileus.runtime.storage.ceph;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.MemberState.PoolUsage;
-import dev.pileus.base.internal.ExpiringValue;
+import dev.pileus.base.ExpiringValue;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.function.Supplier;

@@ -1,9 +1,9 @@
 package dev.pileus.runtime.storage.ceph;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.base.AtomicFile;
+import dev.pileus.base.DirectoryTree;
 import dev.pileus.runtime.storage.MountPoints;
-import dev.pileus.trust.files.AtomicFile;
-import dev.pileus.trust.files.DirectoryTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

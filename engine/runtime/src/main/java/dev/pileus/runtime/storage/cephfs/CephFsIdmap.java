@@ -1,7 +1,7 @@
 package dev.pileus.runtime.storage.cephfs;
 
-import dev.pileus.base.internal.IdmapSupport;
-import dev.pileus.base.internal.VersionNumber;
+import dev.pileus.base.IdmapSupport;
+import dev.pileus.base.VersionNumber;
 import dev.pileus.runtime.HostFiles;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package dev.pileus.runtime.storage.cephfs;
 
-import dev.pileus.base.internal.ProgramResult;
+import dev.pileus.base.ProgramResult;
 import dev.pileus.runtime.storage.StorageTool;
 import dev.pileus.runtime.storage.ceph.CephHost;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.pileus.runtime.storage.dir;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.MemberState.PoolUsage;
-import dev.pileus.base.internal.ThisSystem;
+import dev.pileus.base.ThisSystem;
 import dev.pileus.domain.options.Options;
 import dev.pileus.domain.options.ValueRule;
 import dev.pileus.domain.storage.PoolDriver;

@@ -1,7 +1,7 @@
 package dev.pileus.runtime.storage.zfs;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.base.internal.Retry;
+import dev.pileus.base.Retry;
 import dev.pileus.runtime.HostProgram;
 import dev.pileus.runtime.storage.StorageTool;
 import java.time.Duration;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.pileus.base.DirectoryMounts;
 import dev.pileus.domain.storage.VolumeName;
 import dev.pileus.domain.storage.VolumeSettings;
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.PartitionedDisk;
 import dev.pileus.testkit.RealBtrfs;
-import dev.pileus.trust.files.DirectoryMounts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,13 +4,13 @@ import static dev.pileus.domain.storage.VolumeDriver.CURRENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import dev.pileus.base.DirectoryMounts;
 import dev.pileus.domain.storage.VolumeDriver;
 import dev.pileus.domain.storage.VolumeName;
 import dev.pileus.domain.storage.VolumeName.Purpose;
 import dev.pileus.runtime.storage.VolumeDriverContract;
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.RealBtrfs;
-import dev.pileus.trust.files.DirectoryMounts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package dev.pileus.runtime.storage.ceph;
 
 import dev.pileus.api.MemberState.PoolUsage;
+import dev.pileus.base.DirectoryMounts;
 import dev.pileus.domain.storage.PoolDriver;
 import dev.pileus.domain.storage.VolumeDriver;
 import dev.pileus.testkit.CephCluster;
-import dev.pileus.trust.files.DirectoryMounts;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -8,11 +8,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.ApiException;
+import dev.pileus.base.DirectoryMounts;
 import dev.pileus.domain.storage.VolumeName;
 import dev.pileus.domain.storage.VolumeSettings;
 import dev.pileus.testkit.CephCluster;
 import dev.pileus.testkit.RealCeph;
-import dev.pileus.trust.files.DirectoryMounts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.pileus.server.http.routes;
 
-import dev.pileus.base.internal.PackagedText;
+import dev.pileus.base.PackagedText;
 import java.util.List;
 
 /// The API extensions that this server implements and advertises, listed in `api-extensions.txt`.

@@ -3,7 +3,7 @@ package dev.pileus.server.http.routes;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Image;
 import dev.pileus.api.NewImage;
-import dev.pileus.base.internal.TimeSlice;
+import dev.pileus.base.TimeSlice;
 import dev.pileus.domain.images.ImageFiles.ImageUpload;
 import dev.pileus.domain.images.ImageImportService;
 import dev.pileus.domain.images.ImageRequest;

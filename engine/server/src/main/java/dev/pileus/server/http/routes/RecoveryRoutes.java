@@ -2,8 +2,8 @@ package dev.pileus.server.http.routes;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.api.StoragePool.NewStoragePool;
-import dev.pileus.domain.recovery.internal.RecoveryFindings;
-import dev.pileus.domain.recovery.internal.RecoveryService;
+import dev.pileus.domain.recovery.RecoveryFindings;
+import dev.pileus.domain.recovery.RecoveryService;
 import dev.pileus.server.http.Access;
 import dev.pileus.server.http.ApiResponse;
 import dev.pileus.server.http.Request;

@@ -1,5 +1,0 @@
-/// The table, page and forms of network ACLs.
-@NullMarked
-package dev.pileus.desktop.acl;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// The wizard that replaces the certificate of a cluster.
-@NullMarked
-package dev.pileus.desktop.certificates;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-/// The wizard that builds a cluster from servers found on the local network, or adds such servers
-/// to the open cluster.
-@NullMarked
-package dev.pileus.desktop.cloud;
-
-import org.jspecify.annotations.NullMarked;

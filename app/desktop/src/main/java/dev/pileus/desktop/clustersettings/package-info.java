@@ -1,5 +1,0 @@
-/// The view of the cluster's settings and of the clients that have access to it.
-@NullMarked
-package dev.pileus.desktop.clustersettings;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Extends the search to the saved clusters that are not open.
-@NullMarked
-package dev.pileus.desktop.elsewhere;
-
-import org.jspecify.annotations.NullMarked;

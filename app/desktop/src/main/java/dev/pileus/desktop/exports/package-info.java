@@ -1,5 +1,0 @@
-/// The forms and actions that export and import instances and custom volumes.
-@NullMarked
-package dev.pileus.desktop.exports;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// The form field for an image, with the catalogs of the image remotes.
-@NullMarked
-package dev.pileus.desktop.images.internal;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/// Shows the screen of a virtual machine, and forwards keyboard and mouse to it.
+@NullMarked
+package dev.pileus.desktop.instances.screen;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,6 @@
+/// The wizard that builds a cluster from servers found on the local network, or adds such servers
+/// to the open cluster.
+@NullMarked
+package dev.pileus.desktop.join.cloud;
+
+import org.jspecify.annotations.NullMarked;

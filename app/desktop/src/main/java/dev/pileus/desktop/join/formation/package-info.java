@@ -1,0 +1,5 @@
+/// Turns a standalone server into the first member of a new cluster.
+@NullMarked
+package dev.pileus.desktop.join.formation;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-/// Lets the user mark a cluster with its purpose, such as production, or as read-only, which
-/// decides how the console guards changes.
-@NullMarked
-package dev.pileus.desktop.marks;
-
-import org.jspecify.annotations.NullMarked;

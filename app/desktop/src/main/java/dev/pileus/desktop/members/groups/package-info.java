@@ -1,0 +1,5 @@
+/// Creates, edits and deletes cluster groups.
+@NullMarked
+package dev.pileus.desktop.members.groups;
+
+import org.jspecify.annotations.NullMarked;

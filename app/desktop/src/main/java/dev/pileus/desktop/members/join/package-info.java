@@ -1,5 +1,0 @@
-/// Adding members: the wizard that issues a join token, and the tracking of the join.
-@NullMarked
-package dev.pileus.desktop.members.join;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Planned changes: the dialog that shows a change for confirmation, and its execution and outcome.
-@NullMarked
-package dev.pileus.desktop.plan;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// How the window shows each kind of resource, and the registry of those views.
-@NullMarked
-package dev.pileus.desktop.resource;
-
-import org.jspecify.annotations.NullMarked;

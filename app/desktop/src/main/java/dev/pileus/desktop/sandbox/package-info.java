@@ -1,5 +1,0 @@
-/// Starts a cluster of the Pileus engine on this computer and opens it.
-@NullMarked
-package dev.pileus.desktop.sandbox;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// The form, actions and summary of snapshot schedules.
-@NullMarked
-package dev.pileus.desktop.schedules;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,29 @@
+package dev.pileus.desktop.settings.certificates;
+
+import dev.pileus.desktop.actions.Action;
+import dev.pileus.desktop.cluster.ClusterStatus;
+import dev.pileus.desktop.connections.wizard.ConnectServices;
+import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.model.change.Right;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.text.Phrase;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
+
+/// Registers the action that replaces the certificate of the open cluster.
+public final class CertificateActions {
+    private CertificateActions() {}
+
+    /// Registers the action that replaces the cluster certificate, until the connection ends.
+    public static void offer(ClusterContext context, ConnectServices services) {
+        context.offer(
+                Action.of(
+                                ClusterStatus.REPLACE_CERTIFICATE,
+                                Phrase.of("certificate.do"),
+                                MaterialDesignC.CERTIFICATE_OUTLINE,
+                                entity ->
+                                        entity instanceof Entity.Console
+                                                && context.image().cluster().enabled(),
+                                _ -> context.open(_ -> new CertificateWorkflow(context, services)))
+                        .needs(Right.ADMINISTER));
+    }
+}

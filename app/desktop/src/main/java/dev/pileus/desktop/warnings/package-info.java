@@ -1,5 +1,0 @@
-/// Offers the actions on the warnings that servers have recorded.
-@NullMarked
-package dev.pileus.desktop.warnings;
-
-import org.jspecify.annotations.NullMarked;

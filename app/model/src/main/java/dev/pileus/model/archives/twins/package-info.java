@@ -1,0 +1,4 @@
+@NullMarked
+package dev.pileus.model.archives.twins;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.pileus.model.backup.export;
+
+import org.jspecify.annotations.NullMarked;

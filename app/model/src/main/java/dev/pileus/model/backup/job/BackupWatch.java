@@ -1,0 +1,77 @@
+package dev.pileus.model.backup.job;
+
+import dev.pileus.client.Endpoint;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Link;
+import dev.pileus.model.cluster.Repeater;
+import dev.pileus.model.cluster.live.ObservationSink;
+import dev.pileus.model.connections.ClusterConnection;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// Keeps the [BackupStatus] and the [ScheduleStates] recent in a live image. Thread-safe.
+public final class BackupWatch implements AutoCloseable {
+    private static final Set<BackupWatch> OPEN = ConcurrentHashMap.newKeySet();
+
+    private final BackupJournals journals;
+    private final ClusterConnection connection;
+    private final ObservationSink sink;
+    private final Repeater reading =
+            new Repeater("backups", Duration.ofMinutes(1), Duration.ofMillis(200), this::read);
+    private volatile ClusterImage image = ClusterImage.nothing();
+
+    public BackupWatch(Path configuration, ClusterConnection connection, ObservationSink sink) {
+        this.journals = new BackupJournals(configuration);
+        this.connection = connection;
+        this.sink = sink;
+        OPEN.add(this);
+        reading.start();
+    }
+
+    /// Makes all watches of this process read again. Returns at once.
+    public static void refreshAll() {
+        OPEN.forEach(watch -> watch.reading.ask());
+    }
+
+    /// Accepts the newest image. Returns at once.
+    public void show(ClusterImage newest) {
+        var before = image;
+        image = newest;
+        if (!before.server().equals(newest.server())
+                || !before.link().equals(newest.link())
+                || !before.certificates().equals(newest.certificates())) {
+            reading.ask();
+        }
+    }
+
+    private void read() {
+        var now = image;
+        if (now.isRead()) {
+            publish(journals.of(connection.current(), now));
+        } else if (now.link() instanceof Link.Interrupted || !connection.isAnswered()) {
+            journals.find(connection.current()).or(this::underAddress).ifPresent(this::publish);
+        }
+    }
+
+    /// Finds the journal that a new connection has begun before it got its name.
+    private Optional<BackupJournal> underAddress() {
+        var saved = connection.current();
+        return saved.endpoints().getFirst() instanceof Endpoint.Https first
+                ? saved.pin().flatMap(pin -> journals.seenAs(first.host(), pin.hex()))
+                : Optional.empty();
+    }
+
+    private void publish(BackupJournal journal) {
+        sink.observe(journal.status());
+        sink.observe(ScheduleStates.ask(journal));
+    }
+
+    @Override
+    public void close() {
+        OPEN.remove(this);
+        reading.close();
+    }
+}

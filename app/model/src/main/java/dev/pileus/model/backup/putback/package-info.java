@@ -1,0 +1,6 @@
+/// Puts files of a backup back into an instance. `InstanceCopy` finds the backups, `PutBackRequest`
+/// is the entry point, `FileComparison` decides what is written, and `PutBackTask` writes it.
+@NullMarked
+package dev.pileus.model.backup.putback;
+
+import org.jspecify.annotations.NullMarked;

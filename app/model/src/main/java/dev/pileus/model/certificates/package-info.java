@@ -1,5 +1,0 @@
-/// Validates and replaces the cluster certificate, which all members present.
-@NullMarked
-package dev.pileus.model.certificates;
-
-import org.jspecify.annotations.NullMarked;

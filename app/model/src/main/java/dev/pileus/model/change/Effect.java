@@ -1,0 +1,123 @@
+package dev.pileus.model.change;
+
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// One thing that a change does to users. Sentences are made from effects last, and plan files do
+/// not hold them.
+///
+/// @param certain false if the effect only may occur; its cause then says what is unknown
+/// @param grounds the plan's remarks that say the same at length, which are folded behind it
+public record Effect(
+        Kind kind,
+        boolean certain,
+        Affected subject,
+        Cause cause,
+        List<Remark> grounds,
+        Optional<Remedy> remedy) {
+
+    public static final Comparator<Tone> WORST_TONE_FIRST =
+            Comparator.comparingInt(
+                    List.of(Tone.DANGER, Tone.CAUTION, Tone.ACCENT, Tone.NEUTRAL, Tone.OK)
+                            ::indexOf);
+
+    public Effect {
+        grounds = List.copyOf(grounds);
+    }
+
+    /// The kinds of effects, the worst first.
+    public enum Kind {
+        DATA_LOST(Tone.DANGER),
+        DATA_CHANGED(Tone.CAUTION),
+        /// Down until an administrator acts.
+        DOWN(Tone.DANGER),
+        DOWN_UNTIL_RESTORE(Tone.CAUTION),
+        /// Keeps running, but some of its connections no longer pass.
+        LESS_TRAFFIC(Tone.CAUTION),
+        /// Interrupted, and back when the plan ends.
+        RESTARTS(Tone.ACCENT),
+        LESS_MARGIN(Tone.CAUTION),
+        NOTE(Tone.NEUTRAL);
+
+        private final Tone tone;
+
+        Kind(Tone tone) {
+            this.tone = tone;
+        }
+
+        public boolean concernsData() {
+            return this == DATA_LOST || this == DATA_CHANGED;
+        }
+
+        /// Returns whether data is lost or changed, or something stays down or limited.
+        public boolean isLasting() {
+            return compareTo(RESTARTS) < 0;
+        }
+    }
+
+    /// What happens to the subject, and why. Effects with equal causes share a line.
+    ///
+    /// @param statement the key of a message whose arguments are the subjects' names and their
+    ///   number; an effect that is not certain uses that key with the suffix `.may`
+    /// @param reason one short sentence that suits one subject and several; may be empty
+    public record Cause(String statement, Phrase reason) {}
+
+    /// A request that avoids or ends an effect.
+    ///
+    /// @param title the text of its button
+    public record Remedy(Phrase title, PlanRequest request) {}
+
+    /// Returns a certain effect, with the statement of its [Cause].
+    public static Effect of(Kind kind, Affected subject, String statement) {
+        var cause = new Cause(statement, Phrase.verbatim(""));
+        return new Effect(kind, true, subject, cause, List.of(), Optional.empty());
+    }
+
+    public static Effect deleted(Affected subject) {
+        return of(Kind.DATA_LOST, subject, "effect.deleted");
+    }
+
+    public static Effect overwritten(Affected subject) {
+        return of(Kind.DATA_LOST, subject, "effect.overwritten");
+    }
+
+    public static Effect stopped(Affected subject) {
+        return of(Kind.DOWN, subject, "effect.stopped");
+    }
+
+    public static Effect restarts(Affected subject) {
+        return of(Kind.RESTARTS, subject, "effect.restarts");
+    }
+
+    public Effect certainIf(boolean known) {
+        return new Effect(kind, known, subject, cause, grounds, remedy);
+    }
+
+    public Effect because(Phrase reason) {
+        var explained = new Cause(cause.statement(), reason);
+        return new Effect(kind, certain, subject, explained, grounds, remedy);
+    }
+
+    public Effect withGrounds(List<Remark> remarks) {
+        return new Effect(kind, certain, subject, cause, remarks, remedy);
+    }
+
+    public Effect withRemedy(Phrase title, PlanRequest request) {
+        var offered = Optional.of(new Remedy(title, request));
+        return new Effect(kind, certain, subject, cause, grounds, offered);
+    }
+
+    /// Returns the colour, which is never milder than that of a warning among the grounds. An
+    /// outage that only may occur is amber; a possible loss stays red.
+    public Tone tone() {
+        var own = kind == Kind.DOWN && !certain ? Tone.CAUTION : kind.tone;
+        return Stream.concat(Stream.of(own), grounds.stream().map(Remark::tone))
+                .min(WORST_TONE_FIRST)
+                .orElseThrow();
+    }
+}

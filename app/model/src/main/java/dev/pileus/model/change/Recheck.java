@@ -1,0 +1,54 @@
+package dev.pileus.model.change;
+
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Reads the results of a completed plan back again, and sends no change.
+///
+/// @param result that of the run whose results differed or were not confirmed
+public record Recheck(PlannedChange change, RunResult result) implements PlannedChange {
+    public Recheck {
+        change = checkedBy(change).orElse(change);
+    }
+
+    /// Returns whether a plan has completed, and only its read-back keeps it from being done.
+    public static boolean suits(RunResult result) {
+        return !result.outcome().isDone() && result.report().isPresent();
+    }
+
+    /// Returns the retry that an outcome allows; empty unless it [#suits].
+    public static Optional<Recheck> of(PlannedChange change, RunResult result) {
+        return suits(result) ? Optional.of(new Recheck(change, result)) : Optional.empty();
+    }
+
+    /// Returns the plan whose results a recheck reads; empty for any other plan.
+    public static Optional<PlannedChange> checkedBy(PlannedChange plan) {
+        return plan instanceof Recheck again ? Optional.of(again.change) : Optional.empty();
+    }
+
+    @Override
+    public PlanSheet sheet(Messages messages) {
+        return change.sheet(messages);
+    }
+
+    @Override
+    public Optional<Phrase> activity() {
+        return Optional.of(Phrase.of("readback.reading"));
+    }
+
+    /// Keeps the undo, but no other offer or row state of the first run, which may be outdated.
+    @Override
+    public Outcome run(PlanRunner.Permit permit, Progress progress) {
+        var outcome = result.outcome();
+        var report = result.report().orElseThrow();
+        PlanRuns.readBack(permit).expect(report.postconditions());
+        return new Outcome(
+                true,
+                report.completed(),
+                outcome.states().keySet().stream()
+                        .collect(Collectors.toMap(row -> row, _ -> PlanSheet.State.DONE)),
+                outcome.followUp().filter(FollowUp::isUndo));
+    }
+}

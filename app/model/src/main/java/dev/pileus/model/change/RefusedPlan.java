@@ -1,0 +1,42 @@
+package dev.pileus.model.change;
+
+import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.change.PlannedChange.Progress;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Remark;
+import java.util.List;
+
+/// A plan that must not run, whatever its own checks say. Shows its steps.
+///
+/// @param showsCommands whether another client may carry the steps out
+public record RefusedPlan(PlannedChange draft, Remark obstacle, boolean showsCommands)
+        implements PlannedChange {
+
+    /// Returns the plan's sheet without its verdicts and remarks, which ignore the obstacle.
+    @Override
+    public PlanSheet sheet(Messages messages) {
+        var sheet = draft.sheet(messages);
+        return new PlanSheet(
+                sheet.title(),
+                sheet.subtitle(),
+                List.of(),
+                sheet.heads(),
+                sheet.rows(),
+                "",
+                "",
+                obstacles(),
+                showsCommands ? sheet.commands() : "",
+                new PlanSheet.Approval(
+                        sheet.approval().title(), false, sheet.approval().destructive(), ""));
+    }
+
+    @Override
+    public List<Remark> obstacles() {
+        return List.of(obstacle);
+    }
+
+    @Override
+    public Outcome run(PlanRunner.Permit permit, Progress progress) {
+        return Outcome.failed(obstacles());
+    }
+}

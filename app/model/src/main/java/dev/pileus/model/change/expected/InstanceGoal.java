@@ -1,0 +1,180 @@
+package dev.pileus.model.change.expected;
+
+import dev.pileus.api.Instance;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.forecast.Destination;
+import dev.pileus.model.forecast.InstanceForecast;
+import dev.pileus.model.forecast.UserImpact;
+import dev.pileus.model.forecast.maintenance.EvacuationPlan;
+import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
+import dev.pileus.model.forecast.maintenance.Plan;
+import dev.pileus.model.forecast.maintenance.RestorePlan;
+import dev.pileus.model.forecast.maintenance.RestorePlan.ReturnForecast;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The expected location and power state of one instance after a plan has run.
+///
+/// @param from the instance's member before the run
+/// @param to the acceptable members afterwards; empty if any member is acceptable
+/// @param upBefore whether the instance was up just before the run
+/// @param power the expected power state afterwards
+public record InstanceGoal(
+        InstanceKey key, String from, Set<String> to, boolean upBefore, Power power) {
+    public InstanceGoal {
+        to = Set.copyOf(to);
+    }
+
+    public enum Power {
+        UP,
+        DOWN,
+        ANY;
+
+        public static Power of(boolean up) {
+            return up ? UP : DOWN;
+        }
+
+        private boolean isMetBy(Instance instance) {
+            return this == ANY || this == of(instance.isUp());
+        }
+    }
+
+    /// How the state of an instance compares with its goal.
+    public enum Match {
+        AS_PLANNED,
+        ELSEWHERE,
+        NOT_MOVED,
+        LEFT_STOPPED,
+        STILL_RUNS
+    }
+
+    /// How an instance was found.
+    public record Judgement(Instance instance, Match match) {}
+
+    /// Returns the instances that run on a plan's member without a goal, e.g. because they were
+    /// created after the plan was made.
+    public static List<InstanceKey> unplanned(Plan plan, Collection<Instance> instances) {
+        var known = predicted(plan).stream().map(InstanceGoal::key).collect(Collectors.toSet());
+        return instances.stream()
+                .filter(one -> one.location().equals(plan.member()) && one.isUp())
+                .sorted(Comparator.comparing(Instance::name))
+                .map(InstanceKey::of)
+                .filter(one -> !known.contains(one))
+                .toList();
+    }
+
+    /// Compares an instance with this goal.
+    ///
+    /// @param completed whether the operation has reached its end
+    /// @param evacuated whether the instance's member is evacuated, so that a restore starts an
+    ///   instance that was planned to stop
+    public Match compare(Instance instance, boolean completed, boolean evacuated) {
+        var here = instance.location().equals(from);
+        if (!instance.isUp() && (power == Power.UP || (upBefore && !evacuated))) {
+            return Match.LEFT_STOPPED;
+        }
+        if (here && to.isEmpty() && instance.isUp()) {
+            return Match.NOT_MOVED; // its target was unpredictable, but it had to leave or stop
+        }
+        if (isMetBy(instance)) {
+            return changesSomething() || completed ? Match.AS_PLANNED : Match.NOT_MOVED;
+        }
+        if (here) {
+            return Match.NOT_MOVED;
+        }
+        return isRightPlace(instance.location()) ? Match.STILL_RUNS : Match.ELSEWHERE;
+    }
+
+    /// Returns the expected location and power state of each instance after an evacuation or
+    /// restore, in the order in which the server handles them. Omits instances that the plan
+    /// deletes.
+    public static List<InstanceGoal> of(MaintenanceForecast<?> forecast) {
+        var plan = forecast.plan();
+        var atRisk =
+                forecast.failures().stream()
+                        .flatMap(risk -> risk.instances().stream())
+                        .collect(Collectors.toSet());
+        // A failed start is no success, even if it was predicted.
+        return predicted(plan).stream()
+                .map(one ->
+                        one.upBefore && atRisk.contains(one.key)
+                                ? new InstanceGoal(one.key, one.from, one.to, true, Power.UP)
+                                : one)
+                .toList();
+    }
+
+    /// Returns the goals as predicted, in which a start that is at risk may fail.
+    public static List<InstanceGoal> predicted(Plan plan) {
+        var member = plan.member();
+        return switch (plan) {
+            case EvacuationPlan evacuation ->
+                    evacuation.instances().stream()
+                            .filter(one -> one.meanwhile() != UserImpact.DELETED)
+                            .map(one -> of(one, member))
+                            .toList();
+            case RestorePlan restore ->
+                    Stream.concat(
+                                    restore.starting().stream().map(one -> of(one, member)),
+                                    restore.returning().stream().map(one -> of(one, member)))
+                            .toList();
+        };
+    }
+
+    private static InstanceGoal of(InstanceKey starting, String member) {
+        return new InstanceGoal(starting, member, Set.of(member), false, Power.UP);
+    }
+
+    private static InstanceGoal of(ReturnForecast one, String member) {
+        return new InstanceGoal(
+                one.key(), one.from(), Set.of(member), one.running(), power(one.meanwhile()));
+    }
+
+    private static InstanceGoal of(InstanceForecast one, String member) {
+        return new InstanceGoal(
+                one.key(),
+                member,
+                members(one.destination(), member),
+                one.running(),
+                power(one.meanwhile()));
+    }
+
+    private static Set<String> members(Destination destination, String member) {
+        return switch (destination) {
+            case Destination.MovesTo(var target) -> Set.of(target);
+            case Destination.OneOf(var targets) -> Set.copyOf(targets);
+            case Destination.StaysHere(),
+                    Destination.NoMemberFits _,
+                    Destination.NotReached(),
+                    Destination.ScriptletFails() ->
+                    Set.of(member);
+            case Destination.Deleted(), Destination.NotPredictable _, Destination.Probably _ ->
+                    Set.of();
+        };
+    }
+
+    private static Power power(UserImpact meanwhile) {
+        return switch (meanwhile) {
+            case STAYS_UP, RESTARTS, STARTS_THERE, LEFT_RUNNING -> Power.UP;
+            case STOPPED_UNTIL_RESTORE, STOPPED_BY_FAILURE, WAS_STOPPED -> Power.DOWN;
+            case DELETED, NOT_PREDICTABLE -> Power.ANY;
+        };
+    }
+
+    public boolean isMetBy(Instance instance) {
+        return isRightPlace(instance.location()) && power.isMetBy(instance);
+    }
+
+    public boolean isRightPlace(String member) {
+        return to.isEmpty() || to.contains(member);
+    }
+
+    /// Returns whether the evacuation or restore is expected to move this instance, or may change
+    /// its power state.
+    public boolean changesSomething() {
+        return !isRightPlace(from) || power == Power.ANY || Power.of(upBefore) != power;
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.pileus.model.cluster.live;
+
+import org.jspecify.annotations.NullMarked;

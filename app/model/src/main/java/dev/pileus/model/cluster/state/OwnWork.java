@@ -1,0 +1,107 @@
+package dev.pileus.model.cluster.state;
+
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.Observations;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.Optional;
+
+/// What consoles are doing to a cluster: a rolling maintenance, and the members that a database
+/// repair has left out. Both are read from marks in the cluster, so all consoles and commands
+/// agree. Creating the value costs one look-up of a profile.
+public final class OwnWork {
+    /// The member setting that marks a member as left out; its value names the survivor. It
+    /// disappears with the member, so a new member of the same name is not affected.
+    public static final String LEFT_OUT = "user.pileus.left_out";
+
+    /// The status that the views show for such a member.
+    public static final Phrase LEFT_OUT_STATUS = Phrase.of("ownwork.leftOut.state");
+
+    private final ClusterImage image;
+    private final Optional<RunProgress> run;
+
+    private record SeenByRun() {}
+
+    private OwnWork(ClusterImage image) {
+        this.image = image;
+        run =
+                RunProgress.lockIn(image)
+                        .filter(_ -> Observations.of(image).get(SeenByRun.class).isEmpty())
+                        .map(RunProgress::of);
+    }
+
+    public static OwnWork of(ClusterImage image) {
+        return new OwnWork(image);
+    }
+
+    /// Returns a copy of the image in which [#run] is empty, for the run's own gates: the run must
+    /// neither wait for itself nor excuse an outage by its own announcement.
+    public static ClusterImage withoutRun(ClusterImage image) {
+        return Observations.add(image, new SeenByRun());
+    }
+
+    /// Returns the rolling maintenance that holds the cluster. Its absence is certain only while
+    /// the image's profiles are current.
+    public Optional<RunProgress> run() {
+        return run;
+    }
+
+    /// Returns the run if it is this member's turn.
+    public Optional<RunProgress> turnOf(String member) {
+        return run.filter(one -> one.members().contains(member));
+    }
+
+    /// Returns whether a run is neither paused nor past the time limit of its stage.
+    public boolean isAdvancing() {
+        return run.filter(one -> one.isAdvancing(image.takenAt())).isPresent();
+    }
+
+    /// Returns whether an outage of the member is part of a run, and still within its time limit.
+    public boolean expectsOutage(String member) {
+        return isAdvancing() && turnOf(member).filter(one -> one.stage().stopsHost()).isPresent();
+    }
+
+    /// Returns whether a repair has left the member out. It must never be started again, and can
+    /// only be removed by force.
+    public static boolean isLeftOut(MemberImage member) {
+        return !member.member().config().getOrDefault(LEFT_OUT, "").isEmpty();
+    }
+
+    /// Returns the server's status message; empty for a member that was left out, which a repaired
+    /// database calls "Fully operational" until its last heartbeat is old enough.
+    public static String statusMessage(MemberImage member) {
+        return isLeftOut(member) ? "" : member.member().message();
+    }
+
+    public boolean isLeftOut(String member) {
+        return image.member(member).filter(one -> isLeftOut(one)).isPresent();
+    }
+
+    /// Returns the state of the run, such as "node2 rebooting, 1 of 3".
+    public Optional<Phrase> headline() {
+        return run.map(one -> one.headline(image.takenAt()));
+    }
+
+    /// Returns the member's part in a run, such as "rebooting, 1 of 3".
+    public Optional<Phrase> activity(String member) {
+        return turnOf(member).map(one -> one.activity(image.takenAt()));
+    }
+
+    /// Returns why no plan may change the member or put instances on it. A paused run refuses plans
+    /// only while a daemon may go down, so that the cause of the pause can be fixed.
+    public Optional<Remark> refusal(String member) {
+        if (isLeftOut(member)) {
+            return Optional.of(
+                    new Remark(
+                            Tone.DANGER,
+                            Phrase.of("ownwork.leftOut.refused", member),
+                            Phrase.of("ownwork.leftOut.advice")));
+        }
+        return run.filter(one -> one.stage().concernsAll() || one.members().contains(member))
+                .filter(one ->
+                        !one.paused() || one.stage().stopsHost() || one.stage().concernsAll())
+                .map(one -> one.refusal(image.takenAt()));
+    }
+}

@@ -1,0 +1,99 @@
+package dev.pileus.model.cluster.state;
+
+import dev.pileus.api.Instance;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+
+/// The time that an instance gets for a clean shutdown, from its `boot.host_shutdown_timeout`.
+///
+/// @param forces whether the instance is then stopped by force; otherwise the work fails
+public record ShutdownLimit(InstanceKey instance, int seconds, boolean forces) {
+    private static final String KEY = "boot.host_shutdown_timeout";
+    private static final String TEXT = "pause.limit";
+
+    /// The servers' default of the key.
+    private static final int DEFAULT_SECONDS = 30;
+
+    /// What the servers make of a negative timeout.
+    private static final int SECONDS_IF_NEGATIVE = 600;
+
+    private static final int LEAST_SECONDS_FOR_WORK = 120;
+    private static final int NAMED = 10;
+
+    /// A task that may shut an instance down. Its plan's sheet names the limit.
+    public interface Stopping {
+        Optional<ShutdownLimit> shutdown();
+
+        /// Returns the limit of any task; empty if it shuts nothing down.
+        static Optional<ShutdownLimit> of(Object task) {
+            return task instanceof Stopping stopping ? stopping.shutdown() : Optional.empty();
+        }
+    }
+
+    /// Returns the limit for leaving a member, which is that of the server's own evacuation.
+    public static ShutdownLimit beforeForce(Instance instance) {
+        return new ShutdownLimit(InstanceKey.of(instance), configured(instance), true);
+    }
+
+    /// Returns the limit for work that needs a cleanly stopped disk. It is at least two minutes,
+    /// since a shorter one would only make the work fail sooner.
+    public static ShutdownLimit forDiskWork(Instance instance) {
+        return unforced(instance, LEAST_SECONDS_FOR_WORK);
+    }
+
+    /// Returns the limit of a stop or restart that the user has requested.
+    public static ShutdownLimit forPowerChange(Instance instance) {
+        return unforced(instance, DEFAULT_SECONDS);
+    }
+
+    private static ShutdownLimit unforced(Instance instance, int leastSeconds) {
+        int seconds = Math.max(leastSeconds, configured(instance));
+        return new ShutdownLimit(InstanceKey.of(instance), seconds, false);
+    }
+
+    private static int configured(Instance instance) {
+        var text = instance.setting(KEY);
+        if (!text.matches("[+-]?\\d{1,18}")) {
+            return DEFAULT_SECONDS;
+        }
+        long seconds = Long.parseLong(text);
+        return seconds < 0 ? SECONDS_IF_NEGATIVE : Math.clamp(seconds, 0, Integer.MAX_VALUE);
+    }
+
+    public Duration duration() {
+        return Duration.ofSeconds(seconds);
+    }
+
+    /// Returns the remarks of a plan, one for all instances that have the same limit.
+    public static List<Remark> remarks(List<ShutdownLimit> limits) {
+        record Terms(int seconds, boolean forces) {}
+        var groups = new LinkedHashMap<Terms, List<InstanceKey>>();
+        for (var limit : limits) {
+            groups.computeIfAbsent(new Terms(limit.seconds, limit.forces), _ -> new ArrayList<>())
+                    .add(limit.instance);
+        }
+        var remarks = new ArrayList<Remark>();
+        groups.forEach((terms, keys) -> remarks.add(remark(keys, terms.seconds, terms.forces)));
+        return remarks;
+    }
+
+    public static Remark remark(List<InstanceKey> instances, int seconds, boolean forces) {
+        var titles = instances.stream().map(InstanceKey::title).toList();
+        return new Remark(
+                Tone.NEUTRAL,
+                Phrase.of(TEXT, Phrase.firstOf(titles, NAMED, ", "), seconds),
+                Phrase.of(forces ? "pause.limit.forced" : "pause.limit.clean"));
+    }
+
+    /// Returns whether a remark only names a limit.
+    public static boolean isNamedBy(Remark remark) {
+        return remark.headline() instanceof Phrase.Keyed keyed && keyed.key().equals(TEXT);
+    }
+}

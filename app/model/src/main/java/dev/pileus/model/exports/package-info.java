@@ -1,5 +1,0 @@
-/// Exports instances and custom volumes to files on this computer, and imports such files.
-@NullMarked
-package dev.pileus.model.exports;
-
-import org.jspecify.annotations.NullMarked;

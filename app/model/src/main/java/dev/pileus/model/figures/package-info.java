@@ -1,5 +1,0 @@
-/// Measures the resource usage of instances, and describes the software and hardware of members.
-@NullMarked
-package dev.pileus.model.figures;
-
-import org.jspecify.annotations.NullMarked;

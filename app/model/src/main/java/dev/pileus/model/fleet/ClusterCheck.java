@@ -1,0 +1,95 @@
+package dev.pileus.model.fleet;
+
+import dev.pileus.model.backup.job.BackupJournals;
+import dev.pileus.model.backup.job.BackupStatus;
+import dev.pileus.model.backup.job.ScheduleStates;
+import dev.pileus.model.cluster.Link;
+import dev.pileus.model.cluster.Observations;
+import dev.pileus.model.cluster.Trouble;
+import dev.pileus.model.cluster.live.FreshImage;
+import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.health.Assessment;
+import dev.pileus.model.health.CephSurvey;
+import dev.pileus.model.health.HealthChecks;
+import dev.pileus.model.health.MuteBook;
+import dev.pileus.model.hosts.services.HostServices;
+import dev.pileus.model.rolling.RollingRunner;
+import dev.pileus.model.text.Phrase;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/// One run of the health checks on an open cluster, with what this computer has saved about it.
+///
+/// @param trouble why the cluster could not be read, although the connection has opened
+/// @param notice why the mutes could not be used
+public record ClusterCheck(
+        Assessment assessment,
+        FleetFacts facts,
+        Optional<Trouble> trouble,
+        Optional<Phrase> notice) {
+
+    /// Reads and checks a cluster, and keeps no image of it. Blocks.
+    ///
+    /// @param directory the console's configuration directory
+    public static ClusterCheck run(
+            ClusterConnection connection, Path directory, boolean ignoreMutes, InstantSource time)
+            throws InterruptedException {
+        var api = connection.api();
+        var read = FreshImage.read(api, HealthChecks.PARTS, HealthChecks.MEMBER_TIMEOUT, time);
+        if (read.isRead()) {
+            var journal = new BackupJournals(directory).of(connection.current(), read);
+            read = Observations.add(read, ScheduleStates.ask(journal));
+        }
+        var image =
+                RollingRunner.hosts(connection, directory, time)
+                        .inform(
+                                BackupStatus.inform(read, directory, connection),
+                                HostServices.witness(read).stream().toList());
+        var all =
+                HealthChecks.assess(
+                        api, image, CephSurvey.take(connection.cephServices(), image, time), time);
+        var mutes = MuteBook.of(directory, connection);
+        var counted = ignoreMutes ? all : mutes.applyTo(all);
+        return new ClusterCheck(
+                counted,
+                FleetFacts.of(connection.server(), image),
+                image.link() instanceof Link.Interrupted lost
+                        ? Optional.of(lost.trouble())
+                        : Optional.empty(),
+                mutes.notice());
+    }
+
+    /// Returns an assessment in which no check has run.
+    public static Assessment unchecked(Instant at, Phrase reason) {
+        var unchecked =
+                HealthChecks.ids().stream()
+                        .map(code -> new Assessment.Skipped(code, reason))
+                        .toList();
+        return new Assessment(at, List.of(), unchecked, List.of(), List.of(), List.of(), List.of());
+    }
+
+    /// Runs a check on its own thread, which is interrupted when the wait ends.
+    public static <T> T within(Duration limit, Callable<T> check)
+            throws InterruptedException, TimeoutException {
+        var work = new FutureTask<>(check);
+        Thread.ofVirtual().name("check").start(work);
+        try {
+            return work.get(TimeUnit.NANOSECONDS.convert(limit), TimeUnit.NANOSECONDS);
+        } catch (ExecutionException failed) {
+            throw failed.getCause() instanceof RuntimeException cause
+                    ? cause
+                    : new IllegalStateException(failed.getCause());
+        } finally {
+            work.cancel(true);
+        }
+    }
+}

@@ -1,0 +1,83 @@
+package dev.pileus.model.forecast;
+
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.forecast.ActionRule.EvacuationAction;
+import dev.pileus.model.forecast.scriptlet.ScriptletVerdict;
+import dev.pileus.model.forecast.scriptlet.Uncertainty;
+import java.util.Optional;
+
+/// What an evacuation does with one instance.
+///
+/// @param running whether the instance is up before the evacuation
+/// @param scriptlet what the placement scriptlet does with it; empty if none is asked
+public record InstanceForecast(
+        String project,
+        String instance,
+        boolean running,
+        EvacuationAction action,
+        Reason why,
+        Destination destination,
+        UserImpact meanwhile,
+        Optional<ScriptletVerdict> scriptlet) {
+    /// Creates the forecast for an instance that no scriptlet places.
+    public InstanceForecast(
+            String project,
+            String instance,
+            boolean running,
+            EvacuationAction action,
+            Reason why,
+            Destination destination,
+            UserImpact meanwhile) {
+        this(project, instance, running, action, why, destination, meanwhile, Optional.empty());
+    }
+
+    public InstanceKey key() {
+        return new InstanceKey(project, instance);
+    }
+
+    public InstanceForecast deleted() {
+        return new InstanceForecast(
+                project,
+                instance,
+                running,
+                action,
+                why,
+                new Destination.Deleted(),
+                UserImpact.DELETED);
+    }
+
+    public InstanceForecast goingTo(Destination destination) {
+        return new InstanceForecast(
+                project, instance, running, action, why, destination, meanwhile, scriptlet);
+    }
+
+    public InstanceForecast with(UserImpact impact) {
+        return impact == meanwhile
+                ? this
+                : new InstanceForecast(
+                        project, instance, running, action, why, destination, impact, scriptlet);
+    }
+
+    public InstanceForecast judged(Optional<ScriptletVerdict> verdict) {
+        return new InstanceForecast(
+                project, instance, running, action, why, destination, meanwhile, verdict);
+    }
+
+    public InstanceForecast doubted(Uncertainty doubt) {
+        return judged(scriptlet.map(verdict -> verdict.doubted(doubt)));
+    }
+
+    /// Returns a copy with an unpredictable destination, because the placement scriptlet may move
+    /// the instance anywhere, or not at all.
+    public InstanceForecast unpredictable() {
+        return new InstanceForecast(
+                project,
+                instance,
+                running,
+                action,
+                why,
+                Destination.unknownScripted(),
+                running ? UserImpact.NOT_PREDICTABLE : UserImpact.WAS_STOPPED,
+                scriptlet);
+    }
+}

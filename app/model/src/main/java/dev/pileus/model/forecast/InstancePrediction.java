@@ -1,0 +1,85 @@
+package dev.pileus.model.forecast;
+
+import dev.pileus.api.Flags;
+import dev.pileus.api.Instance;
+import dev.pileus.api.Json;
+import dev.pileus.api.NewInstance;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.ties.RootDisks;
+import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Predicts whether a single instance can migrate, and where a new one is placed.
+public final class InstancePrediction {
+    private final ClusterImage image;
+    private final ActionRule evacuation;
+
+    public InstancePrediction(ClusterImage image) {
+        this.image = image;
+        this.evacuation = new ActionRule(image);
+    }
+
+    /// Returns the device or setting that keeps an instance from leaving its member, e.g. in an
+    /// evacuation; empty if it can migrate.
+    public Optional<Reason> hindrance(Instance instance) {
+        var decision = evacuation.decide(instance, EvacuationMode.AUTOMATIC);
+        return decision.action().moves() ? Optional.empty() : Optional.of(decision.why());
+    }
+
+    /// Returns whether an evacuation in this mode moves the instance without stopping it.
+    public boolean migratesLive(Instance instance, EvacuationMode mode) {
+        return evacuation.decide(instance, mode).action()
+                == ActionRule.EvacuationAction.LIVE_MIGRATE;
+    }
+
+    /// Returns whether an instance can be moved off its unreachable member: its root disk is on
+    /// shared storage, so that only its database record has to change.
+    public boolean canBeRescued(Instance instance) {
+        return image.member(instance.location()).filter(MemberImage::isSilent).isPresent()
+                && RootDisks.shared(image).test(instance);
+    }
+
+    /// Returns whether an instance has a device that exists only on its member, whatever its
+    /// `cluster.evacuate` says.
+    public boolean hasLocalDevices(Instance instance) {
+        return evacuation.firstTie(instance).isPresent();
+    }
+
+    /// Returns the devices that a move leaves on the instance's member, sorted by name. Omits
+    /// volumes attached with `dependent=true`, which the server migrates with the instance.
+    public List<Reason> devicesLeftBehind(Instance instance) {
+        var devices = new HashMap<>(instance.expandedDevices());
+        devices.values().removeIf(device -> Flags.isOn(device.getOrDefault("dependent", "")));
+        return evacuation.ties(instance, devices).toList();
+    }
+
+    /// Returns the instances on an unreachable member that can be moved off it because their root
+    /// disk is on shared storage.
+    public List<InstanceKey> rescuable(String member) {
+        return image.instancesOn(member).stream()
+                .filter(this::canBeRescued)
+                .map(InstanceKey::of)
+                .toList();
+    }
+
+    /// Predicts where the server places a new instance that has no target member. Under a
+    /// scriptlet, which needs the whole instance, use [SinglePlacement].
+    ///
+    /// @param group the target cluster group; may be empty
+    /// @param architecture the architecture of its image; empty if unknown
+    public Destination destination(String project, String group, String architecture) {
+        var scriptlet = ScriptletSetup.saved(image);
+        if (scriptlet.isSet()) {
+            return Destination.unknownScripted();
+        }
+        var any = Json.mapper().convertValue(Map.of(), NewInstance.class);
+        return new SinglePlacement(image, scriptlet)
+                .ofNew(project, any, group.isEmpty() ? "" : "@" + group, architecture)
+                .destination();
+    }
+}

@@ -1,0 +1,85 @@
+package dev.pileus.model.forecast.maintenance;
+
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.forecast.Caution;
+import dev.pileus.model.forecast.Destination.Obstacle;
+import dev.pileus.model.forecast.EvacuationMode;
+import dev.pileus.model.forecast.InstanceForecast;
+import dev.pileus.model.forecast.PlanStep;
+import dev.pileus.model.forecast.Quorum.MemberCount;
+import dev.pileus.model.forecast.Quorum.QuorumForecast;
+import dev.pileus.model.forecast.ServerRules;
+import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+
+/// The predicted effects of evacuating a member, computed from one reading of the cluster.
+///
+/// @param instances the member's instances, in the order in which the server handles them
+/// @param counts the instance counts of every member, in the server's order; an instance with
+///   several possible targets is counted at the first, one with an unpredictable target nowhere
+public record EvacuationPlan(
+        String member,
+        EvacuationMode mode,
+        List<InstanceForecast> instances,
+        List<MemberCount> counts,
+        QuorumForecast quorum,
+        List<Caution> cautions,
+        List<PlanStep> steps,
+        List<Obstacle> obstacles)
+        implements Plan {
+    public EvacuationPlan {
+        instances = List.copyOf(instances);
+        counts = List.copyOf(counts);
+        cautions = List.copyOf(cautions);
+        steps = List.copyOf(steps);
+        obstacles = List.copyOf(obstacles);
+    }
+
+    /// Computes a plan whose stock client commands name no remote.
+    public static EvacuationPlan of(ClusterImage image, String member, EvacuationMode mode) {
+        return of(image, member, mode, "");
+    }
+
+    /// Computes a plan whose stock client commands address the given remote.
+    ///
+    /// @param remote name of this cluster in the stock client, empty when it has none
+    public static EvacuationPlan of(
+            ClusterImage image, String member, EvacuationMode mode, String remote) {
+        return ReleasedForecasts.encode(
+                Forecaster.INSTANCE.evacuation(image, member, mode, remote));
+    }
+
+    /// Computes the plan for the automatic mode as if the cluster had another scriptlet.
+    public static EvacuationPlan under(
+            ClusterImage image, String member, ScriptletSetup scriptlet) {
+        var rules = ServerRules.of(image.server());
+        return ReleasedForecasts.encode(
+                new EvacuationForecaster(
+                                image, member, EvacuationMode.AUTOMATIC, "", rules, scriptlet)
+                        .byServer());
+    }
+
+    /// Returns how many instances each member receives, e.g. for badges while dragging. Omits
+    /// members that receive none.
+    public SequencedMap<String, Integer> arrivals() {
+        SequencedMap<String, Integer> arrivals = new LinkedHashMap<>();
+        counts.stream()
+                .filter(count -> count.change() > 0)
+                .forEach(count -> arrivals.put(count.member(), count.change()));
+        return Collections.unmodifiableSequencedMap(arrivals);
+    }
+
+    /// Returns the evacuation modes that the server supports, the default first.
+    public static List<EvacuationMode> modesOf(ClusterImage image) {
+        return ServerRules.of(image.server()).evacuationModes();
+    }
+
+    public Optional<InstanceForecast> forecast(InstanceKey instance) {
+        return instances.stream().filter(one -> one.key().equals(instance)).findFirst();
+    }
+}

@@ -1,0 +1,177 @@
+package dev.pileus.model.forecast.maintenance;
+
+import dev.pileus.api.Instance;
+import dev.pileus.api.MemberStatus;
+import dev.pileus.api.StatusCode;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.Observations;
+import dev.pileus.model.cluster.state.ApartRules;
+import dev.pileus.model.cluster.state.ApartRules.Rule;
+import dev.pileus.model.cluster.state.PlacementGroups;
+import dev.pileus.model.forecast.UserImpact;
+import dev.pileus.model.forecast.start.Hazard;
+import dev.pileus.model.forecast.start.StartRisk;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// The running replicas of one rule that a plan stops, if only for a restart. A rule with one known
+/// instance counts too: servers list those of a dead member without their keys.
+///
+/// @param serving the replicas that run meanwhile. If the plan moves one first and awaits it, they
+///   include those that stop after it
+public record ReplicaStops(Rule rule, List<InstanceKey> stopping, List<Instance> serving) {
+
+    private static final Set<UserImpact> UNINTERRUPTED =
+            Set.of(UserImpact.STAYS_UP, UserImpact.LEFT_RUNNING);
+
+    /// The replicas that have a readiness command and are not known to pass it. The planner adds
+    /// this to the image; previews lack it, and a rolling run asks by itself.
+    ///
+    /// @param asked whether commands were run for the plan
+    public record Unproven(Set<InstanceKey> replicas, boolean asked) {}
+
+    /// Returns an entry for each rule of which a plan stops a replica.
+    ///
+    /// @param away the other members that go down, whose replicas do not count as serving
+    public static List<ReplicaStops> of(
+            ClusterImage image, MaintenanceForecast<?> forecast, Collection<String> away) {
+        var awaited =
+                forecast.moves().stream()
+                        .filter(ReplicaMove::awaited)
+                        .map(ReplicaMove::instance)
+                        .toList();
+        return of(image, stopped(forecast.plan()), awaited, away);
+    }
+
+    private static List<ReplicaStops> of(
+            ClusterImage image,
+            Set<InstanceKey> stopped,
+            List<InstanceKey> awaited,
+            Collection<String> away) {
+        if (stopped.stream()
+                .flatMap(key -> image.instance(key).stream())
+                .noneMatch(ReplicaStops::mayHaveRule)) {
+            return List.of();
+        }
+        var all = new ArrayList<ReplicaStops>();
+        for (var entry : ApartRules.of(image).replicas().entrySet()) {
+            var running = entry.getValue().stream().filter(Instance::isRunning).toList();
+            var keys = running.stream().map(InstanceKey::of).toList();
+            var stopping = keys.stream().filter(stopped::contains).toList();
+            var first = awaited.stream().filter(keys::contains).limit(1).toList();
+            var unavailable =
+                    first.isEmpty() ? stopping : first.stream().filter(stopped::contains).toList();
+            var serving =
+                    running.stream()
+                            .filter(one -> !unavailable.contains(InstanceKey.of(one)))
+                            .filter(one -> !away.contains(one.location()))
+                            .filter(one -> isInService(image, one.location()))
+                            .toList();
+            if (!stopping.isEmpty()) {
+                all.add(new ReplicaStops(entry.getKey(), stopping, serving));
+            }
+        }
+        return all;
+    }
+
+    /// Returns whether an instance names a rule or a placement group, without reading the others.
+    public static boolean mayHaveRule(Instance instance) {
+        return !instance.setting(ApartRules.KEY).isEmpty()
+                || !instance.setting(PlacementGroups.KEY).isEmpty();
+    }
+
+    private static Set<InstanceKey> stopped(Plan plan) {
+        var stopped = new HashSet<InstanceKey>();
+        switch (plan) {
+            case EvacuationPlan evacuation ->
+                    evacuation.instances().stream()
+                            .filter(one -> !UNINTERRUPTED.contains(one.meanwhile()))
+                            .forEach(one -> stopped.add(one.key()));
+            case RestorePlan restore ->
+                    restore.returning().stream()
+                            .filter(one -> one.meanwhile() != UserImpact.STAYS_UP)
+                            .forEach(one -> stopped.add(one.key()));
+        }
+        return stopped;
+    }
+
+    public static boolean isInService(ClusterImage image, String member) {
+        return image.member(member)
+                .filter(one -> one.answers() && one.condition() == MemberStatus.ONLINE)
+                .isPresent();
+    }
+
+    /// Returns a forecast's risks, preceded by one for each service that it may interrupt, and for
+    /// each replica that an earlier evacuation may have left stopped.
+    public static List<StartRisk> risks(ClusterImage image, MaintenanceForecast<?> forecast) {
+        var member = forecast.plan().member();
+        var outages =
+                of(image, forecast, List.of()).stream()
+                        .flatMap(stops -> stops.outage(image, member).stream());
+        var risks = Stream.concat(outages, leftStopped(image, member));
+        return Stream.concat(risks, forecast.risks().stream()).toList();
+    }
+
+    /// Omits the replicas that the server has stopped, since a restore starts them or warns.
+    private static Stream<StartRisk> leftStopped(ClusterImage image, String member) {
+        return image.instances().stream()
+                .filter(one -> one.statusCode() == StatusCode.STOPPED && mayHaveRule(one))
+                .filter(one -> one.volatileKey(Instance.EVACUATE_ORIGIN).equals(member))
+                .filter(one -> !one.volatileKey(Instance.LAST_POWER).equals("RUNNING"))
+                .map(one ->
+                        StartRisk.ofReplicas(
+                                Hazard.REPLICAS_LEFT_STOPPED,
+                                member,
+                                List.of(InstanceKey.of(one)),
+                                List.of(one.location())));
+    }
+
+    /// Returns a risk for each service that the restart of these instances may interrupt.
+    public static List<StartRisk> risks(ClusterImage image, Set<InstanceKey> restarting) {
+        return of(image, restarting, List.of(), List.of()).stream()
+                .flatMap(one -> one.outage(image, "").stream())
+                .toList();
+    }
+
+    private Optional<StartRisk> outage(ClusterImage image, String member) {
+        if (serving.isEmpty()) {
+            return Optional.of(risk(member));
+        }
+        var others = serving.stream().map(InstanceKey::of).toList();
+        return Observations.of(image)
+                .get(Unproven.class)
+                .filter(unproven -> unproven.replicas.containsAll(others))
+                .map(unproven ->
+                        unproven.asked ? Hazard.REPLICAS_UNPROVEN : Hazard.REPLICAS_UNASKED)
+                .map(hazard ->
+                        StartRisk.ofReplicas(hazard, rule.title(), stopping, List.of(member)));
+    }
+
+    /// Returns whether a caution says only that the other replicas were not asked.
+    public static boolean isUnasked(Remark caution) {
+        return caution.headline() instanceof Phrase.Keyed(var key, _)
+                && key.equals(Hazard.REPLICAS_UNASKED.textKey());
+    }
+
+    /// Returns whether every running replica stops, at once or in turn.
+    public boolean stopsAll() {
+        return serving.stream().map(InstanceKey::of).allMatch(stopping::contains);
+    }
+
+    /// Returns the statement that every running replica stops.
+    public StartRisk risk(String member) {
+        return StartRisk.ofReplicas(
+                serving.isEmpty() ? Hazard.REPLICAS_OUTAGE : Hazard.REPLICAS_TOGETHER,
+                rule.title(),
+                stopping,
+                List.of(member));
+    }
+}

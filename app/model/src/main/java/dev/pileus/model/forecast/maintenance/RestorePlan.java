@@ -1,0 +1,66 @@
+package dev.pileus.model.forecast.maintenance;
+
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.forecast.Caution;
+import dev.pileus.model.forecast.Destination.Obstacle;
+import dev.pileus.model.forecast.PlanStep;
+import dev.pileus.model.forecast.Quorum.MemberCount;
+import dev.pileus.model.forecast.RestoreMode;
+import dev.pileus.model.forecast.ServerRules;
+import dev.pileus.model.forecast.UserImpact;
+import java.util.List;
+
+/// The predicted effects of restoring a member, computed from one reading of the cluster.
+///
+/// @param returning instances that come back from other members, in the server's order
+/// @param starting instances on the member that start again
+public record RestorePlan(
+        String member,
+        RestoreMode mode,
+        List<ReturnForecast> returning,
+        List<InstanceKey> starting,
+        List<MemberCount> counts,
+        List<Caution> cautions,
+        List<PlanStep> steps,
+        List<Obstacle> obstacles)
+        implements Plan {
+    public RestorePlan {
+        returning = List.copyOf(returning);
+        starting = List.copyOf(starting);
+        counts = List.copyOf(counts);
+        cautions = List.copyOf(cautions);
+        steps = List.copyOf(steps);
+        obstacles = List.copyOf(obstacles);
+    }
+
+    /// Computes a plan whose stock client commands name no remote.
+    public static RestorePlan of(ClusterImage image, String member, RestoreMode mode) {
+        return of(image, member, mode, "");
+    }
+
+    /// Computes a plan whose stock client commands address the given remote.
+    ///
+    /// @param remote name of this cluster in the stock client, empty when it has none
+    public static RestorePlan of(
+            ClusterImage image, String member, RestoreMode mode, String remote) {
+        return ReleasedForecasts.encode(Forecaster.INSTANCE.restore(image, member, mode, remote));
+    }
+
+    /// Returns the restore modes that the server supports, the default first.
+    public static List<RestoreMode> modesOf(ClusterImage image) {
+        return ServerRules.of(image.server()).restoreModes();
+    }
+
+    /// An instance that a restore brings back.
+    ///
+    /// @param from the instance's current member
+    /// @param meanwhile [UserImpact#RESTARTS], [UserImpact#STAYS_UP], [UserImpact#STARTS_THERE] or
+    ///   [UserImpact#WAS_STOPPED], unless its copy or its start may fail
+    public record ReturnForecast(
+            String project, String instance, boolean running, String from, UserImpact meanwhile) {
+        public InstanceKey key() {
+            return new InstanceKey(project, instance);
+        }
+    }
+}

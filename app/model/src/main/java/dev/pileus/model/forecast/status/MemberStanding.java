@@ -1,0 +1,39 @@
+package dev.pileus.model.forecast.status;
+
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.state.OfflineLeader;
+import dev.pileus.model.cluster.state.OwnWork;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Tone;
+import java.util.List;
+import java.util.function.Predicate;
+
+/// The colour and the name of a member's state, with its part in a rolling maintenance.
+public record MemberStanding(Tone tone, Phrase name) {
+    public static MemberStanding of(MemberImage member, OwnWork work) {
+        var activity = work.activity(member.name());
+        if (activity.isEmpty() || OwnWork.isLeftOut(member)) {
+            return of(member);
+        }
+        boolean away = member.reachability().hasFailed();
+        if (away && !work.expectsOutage(member.name())) {
+            return of(member);
+        }
+        return new MemberStanding(work.isAdvancing() ? Tone.ACCENT : Tone.CAUTION, activity.get());
+    }
+
+    /// Returns the sorted names of the members that do not answer although no run expects that.
+    public static List<String> missing(ClusterImage image) {
+        return States.silent(image).stream()
+                .filter(Predicate.not(OwnWork.of(image)::expectsOutage))
+                .filter(name -> image.member(name).filter(OfflineLeader::is).isEmpty())
+                .sorted()
+                .toList();
+    }
+
+    /// Returns the standing of a member outside of any run.
+    public static MemberStanding of(MemberImage member) {
+        return new MemberStanding(States.tone(member), States.name(member));
+    }
+}

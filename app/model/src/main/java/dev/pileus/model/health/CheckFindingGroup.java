@@ -1,0 +1,69 @@
+package dev.pileus.model.health;
+
+import dev.pileus.model.text.Phrase;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Findings that are listed as one entry: a single one, or many of the same code and severity.
+public record CheckFindingGroup(List<CheckFinding> findings) {
+    /// The largest number of findings with the same code and severity that are listed individually
+    /// rather than as a group.
+    private static final int SINGLY = 3;
+
+    private static final int NAMED = 5;
+
+    public CheckFindingGroup {
+        findings = List.copyOf(findings);
+    }
+
+    /// Groups findings of the same code and severity if there are more than three, and keeps their
+    /// order.
+    public static List<CheckFindingGroup> of(List<CheckFinding> findings) {
+        record Kind(CheckId code, Severity severity, String topic) {}
+        var kinds = new LinkedHashMap<Kind, List<CheckFinding>>();
+        findings.forEach(one ->
+                kinds.computeIfAbsent(
+                                new Kind(one.code(), one.severity(), topic(one)),
+                                _ -> new ArrayList<>())
+                        .add(one));
+        return kinds.values().stream()
+                .flatMap(alike ->
+                        alike.size() > SINGLY
+                                ? Stream.of(new CheckFindingGroup(alike))
+                                : alike.stream().map(one -> new CheckFindingGroup(List.of(one))))
+                .toList();
+    }
+
+    /// Returns the additional grouping key that keeps Ceph findings apart, since they share a check
+    /// code but neither their cause nor their advice; empty for other findings.
+    private static String topic(CheckFinding finding) {
+        return finding.code().is(CheckCode.CEPH_HEALTH)
+                ? finding.subject().replaceFirst("@.*", "")
+                : "";
+    }
+
+    /// Returns the finding whose code, severity and advice stand for the group.
+    public CheckFinding first() {
+        return findings.getFirst();
+    }
+
+    public boolean isSingle() {
+        return findings.size() == 1;
+    }
+
+    public Phrase headline() {
+        return isSingle()
+                ? first().headline()
+                : Phrase.of("health.group", first().code().title(), findings.size());
+    }
+
+    /// Returns the evidence of a single finding, otherwise the first few subjects.
+    public Phrase evidence() {
+        return isSingle()
+                ? first().evidence()
+                : Phrase.firstOf(
+                        findings.stream().map(CheckFinding::subject).toList(), NAMED, ", ");
+    }
+}

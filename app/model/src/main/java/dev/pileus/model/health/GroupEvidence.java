@@ -1,0 +1,17 @@
+package dev.pileus.model.health;
+
+import dev.pileus.model.text.Phrase;
+
+/// Qualifies the count of a group of findings whose check saw only part of the cluster.
+public final class GroupEvidence {
+    private GroupEvidence() {}
+
+    /// Returns a group's evidence. If the group shows a count, adds why that may be too low.
+    public static Phrase of(CheckFindingGroup group, Assessment assessment) {
+        return assessment.unchecked().stream()
+                .filter(gap -> !group.isSingle() && gap.code().equals(group.first().code()))
+                .findFirst()
+                .map(gap -> Phrase.of("health.group.incomplete", group.evidence(), gap.reason()))
+                .orElseGet(group::evidence);
+    }
+}

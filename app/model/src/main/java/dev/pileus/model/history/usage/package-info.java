@@ -1,0 +1,6 @@
+/// The usage of instances and members over time, from the console's own readings or from a
+/// Prometheus.
+@NullMarked
+package dev.pileus.model.history.usage;
+
+import org.jspecify.annotations.NullMarked;

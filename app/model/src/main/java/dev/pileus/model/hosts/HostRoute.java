@@ -1,0 +1,101 @@
+package dev.pileus.model.hosts;
+
+import dev.pileus.base.ShellWords;
+import dev.pileus.client.HostAddress;
+import dev.pileus.client.route.SshHost;
+import dev.pileus.client.route.SshTunnel;
+import dev.pileus.model.connections.Route;
+import dev.pileus.model.text.Phrase;
+import java.io.File;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Leads ssh to the members' hosts along the route of their cluster's connection. Off that route, a
+/// member's private address may belong to another host.
+public record HostRoute(Route route) {
+    private static final Pattern OWN_JUMP =
+            Pattern.compile("-[46AaCqTvx]*J.*|(-o)?(?i:ProxyJump|ProxyCommand)[=\\s].*");
+
+    /// Returns the ssh host that commands jump through, unless their destination names its own.
+    public Optional<SshHost> jump() {
+        return switch (route) {
+            case Route.Bastion(var host) -> Optional.of(host);
+            case Route.MemberSocket(var host, _) -> Optional.of(host);
+            case Route.Environment _, Route.Direct _, Route.Proxy _ -> Optional.empty();
+        };
+    }
+
+    /// Returns the shell for a destination as `ssh` takes it; the empty one is this computer.
+    public CommandShell shell(String destination) {
+        var words = SshArguments.split(destination);
+        if (words.isEmpty() || words.stream().anyMatch(OWN_JUMP.asMatchPredicate())) {
+            return new MemberShell(destination);
+        }
+        if (route instanceof Route.Proxy
+                && HostAddress.tryParse(SshArguments.host(destination))
+                        .flatMap(HostAddress::ip)
+                        .isPresent()) {
+            return new BehindProxy(destination);
+        }
+        return jump().filter(host -> !host.arguments().equals(words))
+                .<CommandShell>map(host -> new Jump(host, destination))
+                .orElseGet(() -> new MemberShell(destination));
+    }
+
+    private record Jump(SshHost bastion, String destination) implements CommandShell {
+        /// Returns the equivalent that a user can try in a terminal.
+        @Override
+        public String host() {
+            return "-J " + bastion + " " + destination;
+        }
+
+        /// Uses `ProxyCommand`, since the login of `-J` ignores `BatchMode` and may prompt. Shares
+        /// no master connection, which may lead to the same address on another network.
+        @Override
+        public MemberShell.Result run(String command, String input)
+                throws IOException, InterruptedException {
+            var login =
+                    Stream.of(
+                                    SshTunnel.program(),
+                                    List.of("-oBatchMode=yes", "-oConnectTimeout=10"),
+                                    bastion.arguments())
+                            .flatMap(List::stream)
+                            .map(word -> word.replace("%", "%%"))
+                            .collect(Collectors.toCollection(ArrayList::new));
+            login.add(1, "-W[%h]:%p");
+            var proxy = login.stream().map(Jump::quoted).collect(Collectors.joining(" "));
+            return new MemberShell(
+                            "-oControlPath=none "
+                                    + SshArguments.quoted("-oProxyCommand=" + proxy)
+                                    + " "
+                                    + destination)
+                    .run(command, input);
+        }
+
+        /// Quotes for the user's shell. On Windows, ssh starts the command without one.
+        private static String quoted(String word) {
+            if (File.separatorChar == '/') {
+                return ShellWords.quotedIfNeeded(word);
+            }
+            return word.contains(" ") ? '"' + word + '"' : word;
+        }
+    }
+
+    /// Fails in the manner of `ssh`, without starting it.
+    private record BehindProxy(String host) implements CommandShell {
+        @Override
+        public MemberShell.Result run(String command, String input) {
+            return new MemberShell.Result(MemberShell.NO_CONNECTION, "");
+        }
+
+        @Override
+        public Optional<Phrase> refusal() {
+            return Optional.of(Phrase.of("repair.ssh.behindProxy", host));
+        }
+    }
+}

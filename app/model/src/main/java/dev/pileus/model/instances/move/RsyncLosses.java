@@ -1,0 +1,79 @@
+package dev.pileus.model.instances.move;
+
+import dev.pileus.api.Instance;
+import dev.pileus.api.StoragePool;
+import dev.pileus.api.StorageVolume;
+import dev.pileus.model.change.Affected;
+import dev.pileus.model.change.DataIdentity;
+import dev.pileus.model.change.Effect;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.server.InternalCapabilities;
+import dev.pileus.model.cluster.ties.RootDisks;
+import dev.pileus.model.forecast.Destination;
+import dev.pileus.model.forecast.InstanceForecast;
+import dev.pileus.model.text.Remark;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// Finds the containers and volumes that a server moves with rsync, which splits hard links and
+/// drops ACLs.
+public final class RsyncLosses {
+    /// The drivers that send their own stream to a pool of the same driver.
+    public static final Set<String> STREAMING = Set.of("btrfs", "zfs", "ceph");
+
+    private RsyncLosses() {}
+
+    /// Returns the effect of an evacuation on an instance that may leave its member.
+    public static Optional<Effect> of(ClusterImage image, InstanceForecast forecast) {
+        var destination = forecast.destination();
+        boolean leaves =
+                !destination.targets().isEmpty()
+                        || destination instanceof Destination.NotPredictable;
+        return leaves ? betweenMembers(image, forecast.key()) : Optional.empty();
+    }
+
+    /// Returns the effect of a move to another member, which copies nothing on a shared pool.
+    public static Optional<Effect> betweenMembers(ClusterImage image, InstanceKey key) {
+        return image.instance(key)
+                .filter(RootDisks.shared(image).negate())
+                .flatMap(instance -> toPool(image, instance, RootDisks.pool(instance)));
+    }
+
+    /// Returns the effect of sending a root disk to a pool. A driver that is unknown may use rsync.
+    public static Optional<Effect> toPool(ClusterImage image, Instance instance, String pool) {
+        var from = image.definitions().pool(RootDisks.pool(instance)).map(StoragePool::driver);
+        var to = image.definitions().pool(pool).map(StoragePool::driver);
+        boolean streams = from.equals(to) && from.filter(STREAMING::contains).isPresent();
+        if (streams
+                || pool.isEmpty()
+                || instance.isVirtualMachine()
+                || !new InternalCapabilities(image.server()).migratesWithRsync()) {
+            return Optional.empty();
+        }
+        return Optional.of(of(Affected.of(InstanceKey.of(instance))));
+    }
+
+    /// Returns the effect of moving a custom volume to another member.
+    public static Optional<Effect> ofVolume(ClusterImage image, String pool, StorageVolume volume) {
+        boolean keeps =
+                image.definitions()
+                                .pool(pool)
+                                .map(StoragePool::driver)
+                                .filter(STREAMING::contains)
+                                .isPresent()
+                        || !volume.contentType().equals(StorageVolume.FILESYSTEM)
+                        || !new InternalCapabilities(image.server()).migratesWithRsync();
+        return keeps
+                ? Optional.empty()
+                : Optional.of(of(Affected.of(DataIdentity.of(pool, volume))));
+    }
+
+    /// Returns the effect on a container or volume that is known to be sent with rsync.
+    public static Effect of(Affected subject) {
+        return Effect.of(Effect.Kind.DATA_CHANGED, subject, "plan.effect.rsync")
+                .certainIf(false)
+                .withGrounds(List.of(Remark.caution("plan.effect.rsync.why")));
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.pileus.model.instances.move;
+
+import org.jspecify.annotations.NullMarked;

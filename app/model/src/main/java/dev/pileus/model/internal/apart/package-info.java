@@ -1,5 +1,0 @@
-/// What the rules that keep replicas apart mean for launches, moves and failures.
-@NullMarked
-package dev.pileus.model.internal.apart;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Turns the location that a user has typed into a store of backups.
-@NullMarked
-package dev.pileus.model.internal.backup.location;
-
-import org.jspecify.annotations.NullMarked;

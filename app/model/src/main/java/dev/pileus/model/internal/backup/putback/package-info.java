@@ -1,6 +1,0 @@
-/// Puts files of a backup back into an instance. `InstanceCopy` finds the backups, `PutBackRequest`
-/// is the entry point, `FileComparison` decides what is written, and `PutBackTask` writes it.
-@NullMarked
-package dev.pileus.model.internal.backup.putback;
-
-import org.jspecify.annotations.NullMarked;

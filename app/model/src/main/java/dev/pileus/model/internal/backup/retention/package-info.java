@@ -1,5 +1,0 @@
-/// Decides which backups to keep, and deletes the others.
-@NullMarked
-package dev.pileus.model.internal.backup.retention;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Takes a backup. `BackupPlan` is the entry point.
-@NullMarked
-package dev.pileus.model.internal.backup.run;
-
-import org.jspecify.annotations.NullMarked;

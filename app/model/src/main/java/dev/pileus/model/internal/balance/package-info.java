@@ -1,5 +1,0 @@
-/// Proposes the moves that mend broken rules, leave room for an evacuation and even out memory.
-@NullMarked
-package dev.pileus.model.internal.balance;
-
-import org.jspecify.annotations.NullMarked;

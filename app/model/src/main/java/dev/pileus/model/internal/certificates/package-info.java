@@ -1,5 +1,0 @@
-/// The replacement of the cluster certificate, as the window and plan files request it.
-@NullMarked
-package dev.pileus.model.internal.certificates;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// The reasons why a member can be down, each with the evidence that it needs.
-@NullMarked
-package dev.pileus.model.internal.diagnosis.causes;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Reads what the network, the cluster and the hosts show about the members. Changes nothing.
-@NullMarked
-package dev.pileus.model.internal.diagnosis.evidence;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Finds out why members are down, also while the cluster cannot be read.
-@NullMarked
-package dev.pileus.model.internal.diagnosis;
-
-import org.jspecify.annotations.NullMarked;

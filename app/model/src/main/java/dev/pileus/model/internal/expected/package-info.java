@@ -1,5 +1,0 @@
-/// The expected results that several features share: of instances, members and votes.
-@NullMarked
-package dev.pileus.model.internal.expected;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// The health of all known clusters, for the window and for `pileus check`.
-@NullMarked
-package dev.pileus.model.internal.fleet;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// The devices of instances and profiles, as forms show and edit them.
-@NullMarked
-package dev.pileus.model.internal.forms.devices;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// The forms of instances, profiles, projects, networks and pools: keys, drafts and YAML.
-@NullMarked
-package dev.pileus.model.internal.forms;
-
-import org.jspecify.annotations.NullMarked;

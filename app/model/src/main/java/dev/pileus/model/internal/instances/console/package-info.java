@@ -1,5 +1,0 @@
-/// The text and graphical consoles of instances, and the relay for an external viewer.
-@NullMarked
-package dev.pileus.model.internal.instances.console;
-
-import org.jspecify.annotations.NullMarked;

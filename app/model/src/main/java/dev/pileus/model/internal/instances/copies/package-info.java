@@ -1,5 +1,0 @@
-/// Plans that copy or replace the root disk of an instance.
-@NullMarked
-package dev.pileus.model.internal.instances.copies;
-
-import org.jspecify.annotations.NullMarked;

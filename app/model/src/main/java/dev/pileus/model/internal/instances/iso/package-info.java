@@ -1,5 +1,0 @@
-/// ISO files as installation media of virtual machines.
-@NullMarked
-package dev.pileus.model.internal.instances.iso;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Transfers of files to and from instances.
-@NullMarked
-package dev.pileus.model.internal.instances;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Compares a server with the cluster before it joins.
-@NullMarked
-package dev.pileus.model.internal.join.check;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// What a member holds, and where each part of it comes back from.
-@NullMarked
-package dev.pileus.model.internal.join.data;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// The steps of a join, and the journal from which they resume.
-@NullMarked
-package dev.pileus.model.internal.join.run;
-
-import org.jspecify.annotations.NullMarked;

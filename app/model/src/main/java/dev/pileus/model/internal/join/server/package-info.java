@@ -1,5 +1,0 @@
-/// Reaches and reads a server that is about to join.
-@NullMarked
-package dev.pileus.model.internal.join.server;
-
-import org.jspecify.annotations.NullMarked;

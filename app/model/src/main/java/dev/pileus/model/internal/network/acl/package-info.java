@@ -1,5 +1,0 @@
-/// Network ACLs: their rules, where they are attached, and the traffic that they let pass.
-@NullMarked
-package dev.pileus.model.internal.network.acl;
-
-import org.jspecify.annotations.NullMarked;

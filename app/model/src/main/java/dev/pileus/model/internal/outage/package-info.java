@@ -1,5 +1,0 @@
-/// What the console shows of a cluster that cannot be read.
-@NullMarked
-package dev.pileus.model.internal.outage;
-
-import org.jspecify.annotations.NullMarked;

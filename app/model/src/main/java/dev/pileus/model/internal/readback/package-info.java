@@ -1,5 +1,0 @@
-/// Reads the expected results of a plan back from the server. Knows no feature.
-@NullMarked
-package dev.pileus.model.internal.readback;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Support for the commands that run on hosts.
-@NullMarked
-package dev.pileus.model.internal.repair;
-
-import org.jspecify.annotations.NullMarked;

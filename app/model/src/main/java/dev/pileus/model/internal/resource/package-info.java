@@ -1,5 +1,0 @@
-/// The kinds of resources other than members and instances, and their registry.
-@NullMarked
-package dev.pileus.model.internal.resource;
-
-import org.jspecify.annotations.NullMarked;

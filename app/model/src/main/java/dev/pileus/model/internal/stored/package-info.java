@@ -1,5 +1,0 @@
-/// The postconditions that an object exists, is gone, or has the values that were sent.
-@NullMarked
-package dev.pileus.model.internal.stored;
-
-import org.jspecify.annotations.NullMarked;

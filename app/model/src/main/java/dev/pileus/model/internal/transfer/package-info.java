@@ -1,5 +1,0 @@
-/// Copies, refreshes and moves an instance to another cluster. Start at `TransferRequest`.
-@NullMarked
-package dev.pileus.model.internal.transfer;
-
-import org.jspecify.annotations.NullMarked;

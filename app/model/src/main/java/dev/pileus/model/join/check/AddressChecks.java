@@ -1,0 +1,96 @@
+package dev.pileus.model.join.check;
+
+import dev.pileus.client.HostAddress;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.join.check.JoinCheck.Topic;
+import dev.pileus.model.join.server.HostView;
+import dev.pileus.model.join.server.ServerSurvey;
+import dev.pileus.model.repair.evidence.HostState.Dial;
+import java.net.InetAddress;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Checks the address at which a server joins, and that it and the members reach each other.
+public record AddressChecks(ClusterImage cluster, ServerSurvey server, HostAddress address) {
+    /// The most members that the server's host connects to, all at once.
+    private static final int MOST_DIALLED = 32;
+
+    /// Returns the addresses to dial from a joining host: of members that answer, those with the
+    /// database first.
+    public static List<HostAddress> peers(ClusterImage cluster) {
+        return cluster.members().stream()
+                .filter(MemberImage::answers)
+                .map(MemberImage::member)
+                .sorted(Comparator.comparing(member -> !member.database()))
+                .limit(MOST_DIALLED)
+                .flatMap(member -> HostAddress.tryParse(member.url()).stream())
+                .toList();
+    }
+
+    /// Checks the address itself.
+    ///
+    /// @param replaced the member whose address becomes free; may be empty
+    public JoinCheck own(String replaced) {
+        var text = address.toString();
+        var topic = Topic.of("address").comparing(text, "");
+        for (var member : cluster.members()) {
+            if (!member.name().equals(replaced)
+                    && HostAddress.tryParse(member.member().url()).equals(Optional.of(address))) {
+                return topic.comparing(text, member.name())
+                        .obstacle("addressTaken", text, member.name());
+            }
+        }
+        var configured = server.setting(ServerSurvey.CLUSTER_ADDRESS);
+        if (!configured.isEmpty() && !ServerSurvey.covers(configured, address)) {
+            return topic.obstacle("addressNotCovered", text, configured);
+        }
+        if ((server.lacks(address) && !server.host().interfaces().isEmpty())
+                || address.ip().filter(InetAddress::isAnyLocalAddress).isPresent()) {
+            return topic.obstacle("addressForeign", text);
+        }
+        if (server.lacks(address)
+                && !server.image().server().environment().addresses().contains(text)) {
+            return topic.unchecked("addressUnknown", text);
+        }
+        return server.host().listeners().stream()
+                        .anyMatch(listener -> ServerSurvey.covers(listener, address))
+                ? topic.obstacle("portTaken", text)
+                : topic.fine();
+    }
+
+    /// Checks the way from the server to the members.
+    public JoinCheck outbound() {
+        var topic = Topic.of("outbound");
+        var peers = peers(cluster);
+        var closed =
+                peers.stream()
+                        .filter(peer -> server.host().dial(peer).orElse(Dial.OPEN) != Dial.OPEN)
+                        .map(HostAddress::toString)
+                        .toList();
+        if (!closed.isEmpty()) {
+            return topic.obstacle("outbound", JoinCheck.some(closed));
+        }
+        return peers.stream().allMatch(peer -> server.host().dial(peer).isPresent())
+                ? topic.fine()
+                : topic.unchecked("outboundUnknown");
+    }
+
+    /// Checks the way from one member to the server. Before the server listens, a refusal shows
+    /// that its host was reached.
+    public JoinCheck inbound(String member, HostView view) {
+        var topic = Topic.of("inbound");
+        boolean listens =
+                Stream.of(ServerSurvey.API_ADDRESS, ServerSurvey.CLUSTER_ADDRESS)
+                        .anyMatch(key -> ServerSurvey.covers(server.setting(key), address));
+        var result = view.dial(address);
+        if (result.isEmpty()) {
+            return topic.unchecked("inboundUnknown", address.toString());
+        }
+        return result.get() == Dial.OPEN || (result.get() == Dial.REFUSED && !listens)
+                ? topic.fine()
+                : topic.obstacle("inbound", member, address.toString());
+    }
+}

@@ -1,0 +1,114 @@
+package dev.pileus.model.join.data;
+
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.Reads;
+import dev.pileus.model.join.server.OwnKeys;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Reads from the database of Incus or LXD what their API would ask a dead member for. Each method
+/// blocks, and returns empty if the server refuses the query.
+///
+/// @param member `none` on a standalone server
+record DatabaseRecords(ServerApi server, String member) {
+    private static final String SEPARATOR = "\037";
+
+    /// Returns the member's own settings of pools and networks.
+    Optional<OwnKeys> keys() {
+        var pools =
+                select(
+                        List.of("'pool:' || o.name || ':' || c.key", "c.value"),
+                        "storage_pools_config c JOIN storage_pools o ON o.id = c.storage_pool_id JOIN nodes n ON n.id = c.node_id");
+        var networks =
+                select(
+                        List.of("'network:' || o.name || ':' || c.key", "c.value"),
+                        "networks_config c JOIN networks o ON o.id = c.network_id JOIN nodes n ON n.id = c.node_id");
+        if (pools.isEmpty() || networks.isEmpty()) {
+            return Optional.empty();
+        }
+        var values = new HashMap<String, String>();
+        Stream.concat(pools.get().stream(), networks.get().stream())
+                .forEach(row -> values.put(row.get(0), row.get(1)));
+        return Optional.of(new OwnKeys(values));
+    }
+
+    /// Returns the value of one key for each instance that has it.
+    Optional<Map<InstanceKey, String>> values(String key) {
+        return select(
+                        List.of("p.name", "i.name", "c.value"),
+"""
+instances i JOIN projects p ON p.id = i.project_id JOIN nodes n ON n.id = i.node_id
+JOIN instances_config c ON c.instance_id = i.id AND c.key = '%s'
+"""
+                                .formatted(key))
+                .map(rows ->
+                        rows.stream()
+                                .collect(
+                                        Collectors.toMap(
+                                                row -> new InstanceKey(row.get(0), row.get(1)),
+                                                List::getLast)));
+    }
+
+    /// Returns the snapshots by project, pool and name of their owner. The pool of an instance is
+    /// empty.
+    Optional<Map<List<String>, List<DataItem.Snapshot>>> snapshots() {
+        var expiry = "strftime('%s', s.expiry_date)";
+        var ofInstances =
+                select(
+                        List.of("p.name", "''", "i.name", "s.name", "s.description", expiry),
+"""
+instances_snapshots s JOIN instances i ON i.id = s.instance_id
+JOIN projects p ON p.id = i.project_id JOIN nodes n ON n.id = i.node_id
+""");
+        var ofVolumes =
+                select(
+                        List.of("p.name", "o.name", "v.name", "s.name", "s.description", expiry),
+"""
+storage_volumes_snapshots s JOIN storage_volumes v ON v.id = s.storage_volume_id AND v.type = 2
+JOIN storage_pools o ON o.id = v.storage_pool_id
+JOIN projects p ON p.id = v.project_id JOIN nodes n ON n.id = v.node_id
+""");
+        if (ofInstances.isEmpty() || ofVolumes.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                Stream.concat(ofInstances.get().stream(), ofVolumes.get().stream())
+                        .collect(
+                                Collectors.groupingBy(
+                                        row -> row.subList(0, 3),
+                                        Collectors.mapping(
+                                                DatabaseRecords::snapshot, Collectors.toList()))));
+    }
+
+    private static DataItem.Snapshot snapshot(List<String> row) {
+        var seconds = row.get(5);
+        return new DataItem.Snapshot(
+                row.get(3),
+                row.get(4),
+                seconds.matches("[1-9]\\d{0,11}")
+                        ? Instant.ofEpochSecond(Long.parseLong(seconds))
+                        : null);
+    }
+
+    /// Selects the member's rows of tables that include `nodes n`.
+    private Optional<List<List<String>>> select(List<String> columns, String tables) {
+        var joined =
+                columns.stream()
+                        .map(column -> "ifnull(" + column + ", '')")
+                        .collect(Collectors.joining(" || char(31) || "));
+        var query =
+                "SELECT %s FROM %s WHERE n.name = '%s' ORDER BY 1"
+                        .formatted(joined, tables, member.replace("'", "''"));
+        return Reads.attempt(() -> server.internal().select("global", query))
+                .map(rows ->
+                        rows.stream()
+                                .map(row -> List.of(row.split(SEPARATOR, columns.size())))
+                                .toList());
+    }
+}

@@ -1,0 +1,196 @@
+package dev.pileus.model.join.run;
+
+import dev.pileus.api.Json;
+import dev.pileus.base.AtomicFile;
+import dev.pileus.base.DurableFiles;
+import dev.pileus.base.LimitedInput;
+import dev.pileus.base.Sha256;
+import dev.pileus.model.archives.ArchiveTransfer;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.files.WriterLock;
+import dev.pileus.model.text.Phrase;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+
+/// Keeps the intent of an unfinished join or replacement on this computer, readable by its user
+/// alone. Methods block, and throw a [FailedException] if the file cannot be used.
+public record JoinJournal(Path file) {
+    private static final Logger LOG = LoggerFactory.getLogger(JoinJournal.class);
+    private static final int VERSION = 2;
+    private static final String SUFFIX = ".json";
+
+    /// How far a run has come. Each step reads from the servers whether it is still needed.
+    public enum Stage {
+        BEGUN,
+        /// The old member has left, so a member of its name is another one.
+        REMOVED,
+        /// The server may have been asked to join.
+        JOINING,
+        /// The cluster has the records of what the disks hold, with their settings.
+        RECOVERED
+    }
+
+    /// The content of the file.
+    ///
+    /// @param finished the steps after the join that a failed run has completed
+    /// @param additions null unless this attempt has asked for the join; version 1 has none
+    public record Entry(
+            int version,
+            Stage stage,
+            JoinIntent intent,
+            Set<String> finished,
+            @Nullable JoinAdditions additions) {
+        public Entry {
+            finished = Set.copyOf(finished);
+            Stream.of(stage, intent).forEach(Objects::requireNonNull);
+        }
+
+        public boolean hasReached(Stage other) {
+            return stage.compareTo(other) >= 0;
+        }
+    }
+
+    public static JoinJournal of(Path configuration, ClusterImage cluster, String member) {
+        return new JoinJournal(folder(configuration, cluster).resolve(hash(member) + SUFFIX));
+    }
+
+    /// Returns the unfinished runs of a cluster, without those that cannot be read.
+    public static List<Entry> unfinished(Path configuration, ClusterImage cluster) {
+        var entries = new ArrayList<Entry>();
+        try (var files = Files.newDirectoryStream(folder(configuration, cluster), "*" + SUFFIX)) {
+            for (var file : files) {
+                try {
+                    new JoinJournal(file).read().ifPresent(entries::add);
+                } catch (FailedException unreadable) {
+                    LOG.warn("Cannot read {}", file);
+                }
+            }
+        } catch (IOException none) {
+            LOG.debug("No joins are recorded: {}", none.toString());
+        }
+        return entries;
+    }
+
+    public Optional<Entry> read() {
+        try (var input = Files.newInputStream(file)) {
+            var tree = Json.mapper().readTree(input);
+            int version = tree.path("version").asInt(0);
+            if (version < 1 || version > VERSION) {
+                throw foreign();
+            }
+            return Optional.of(Json.mapper().treeToValue(tree, Entry.class));
+        } catch (NoSuchFileException none) {
+            return Optional.empty();
+        } catch (JacksonException damaged) {
+            throw foreign();
+        } catch (IOException failure) {
+            throw unusable(failure);
+        }
+    }
+
+    public void write(Stage stage, JoinIntent intent) {
+        write(new Entry(VERSION, stage, intent, Set.of(), null));
+    }
+
+    /// Records that the server is about to be asked to join, and what that creates on it.
+    void beginJoin(JoinIntent intent, JoinAdditions additions) {
+        write(new Entry(VERSION, Stage.JOINING, intent, Set.of(), additions));
+    }
+
+    /// Returns the random ID that tells this console's runs for the member from those of other
+    /// consoles. It outlives the journal, so that a run which was given up blocks no later one.
+    String owner() {
+        var id = file.resolveSibling(file.getFileName() + ".owner");
+        try {
+            if (Files.notExists(id)) {
+                AtomicFile.write(id, UUID.randomUUID().toString());
+            }
+            return LimitedInput.smallText(id).strip();
+        } catch (IOException failure) {
+            throw unusable(failure);
+        }
+    }
+
+    /// Records completed steps, so that a later run does not start or restore again what the user
+    /// has stopped or deleted since.
+    public void finish(Collection<String> steps) {
+        for (var entry : read().stream().toList()) {
+            var all = new HashSet<>(entry.finished());
+            all.addAll(steps);
+            write(new Entry(VERSION, entry.stage(), entry.intent(), all, entry.additions()));
+        }
+    }
+
+    private void write(Entry entry) {
+        try {
+            AtomicFile.write(file, Json.mapper().writeValueAsString(entry) + "\n");
+        } catch (IOException failure) {
+            throw unusable(failure);
+        }
+    }
+
+    /// Ends the run. The file stays under another name until the member's next run, since it may be
+    /// the only copy of settings that a server has refused.
+    public void close() {
+        try {
+            DurableFiles.rename(file, file.resolveSibling(file.getFileName() + ".done"));
+        } catch (IOException failure) {
+            throw unusable(failure);
+        }
+    }
+
+    /// Runs work while no other console on this computer can work on the same member.
+    public <T> T exclusively(Supplier<T> work) {
+        var lock = new WriterLock(file.resolveSibling(file.getFileName() + ".lock"));
+        try {
+            if (!lock.acquire()) {
+                throw new FailedException(Phrase.of("joining.journal.locked"));
+            }
+            return work.get();
+        } catch (IOException failure) {
+            throw unusable(failure);
+        } finally {
+            lock.release();
+        }
+    }
+
+    private static Path folder(Path configuration, ClusterImage cluster) {
+        return configuration
+                .resolve("joins")
+                .resolve(hash(cluster.server().environment().certificateFingerprint()));
+    }
+
+    private static String hash(String text) {
+        return Sha256.hex(text.getBytes(StandardCharsets.UTF_8)).substring(0, 32);
+    }
+
+    private FailedException foreign() {
+        return new FailedException(Phrase.of("joining.journal.foreign", file.toString()));
+    }
+
+    private FailedException unusable(IOException cause) {
+        return new FailedException(
+                Phrase.of(
+                        "joining.journal.unusable",
+                        file.toString(),
+                        ArchiveTransfer.reason(cause)));
+    }
+}

@@ -1,0 +1,146 @@
+package dev.pileus.model.join.server;
+
+import dev.pileus.api.Server;
+import dev.pileus.base.PackagedText;
+import dev.pileus.base.ShellWords;
+import dev.pileus.client.Endpoint;
+import dev.pileus.client.HostAddress;
+import dev.pileus.model.change.Sources;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.hosts.HostAccess;
+import dev.pileus.model.hosts.HostRoute;
+import dev.pileus.model.hosts.HostSettings;
+import dev.pileus.model.hosts.MemberPlaceholders;
+import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
+import dev.pileus.model.repair.evidence.DaemonHosts;
+import dev.pileus.model.rolling.RollingRunner;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// A root shell on the host of a running daemon, if there is one. A socket tells its host, and for
+/// an address the cluster's host access is used. All methods block.
+public final class HostShell {
+    private static final Logger LOG = LoggerFactory.getLogger(HostShell.class);
+    private static final String VIEW = PackagedText.read(HostShell.class, "host-view.sh");
+    private static final String REMOVAL =
+            PackagedText.read(HostShell.class, "remove-scan-folder.sh");
+    private static final Duration SCRIPT_TIMEOUT = Duration.ofSeconds(40);
+
+    private final DaemonHosts hosts;
+    private final DatabaseMember member;
+    private final Server daemon;
+
+    private HostShell(
+            ClusterConnection connection,
+            HostSettings access,
+            String name,
+            String url,
+            Server daemon) {
+        hosts = new DaemonHosts(access, new HostRoute(connection.route()));
+        member = new DatabaseMember(name, url, "", Optional.empty());
+        this.daemon = daemon;
+    }
+
+    /// Returns the shell of the server that answers on a connection.
+    ///
+    /// @param name with the server's address, fills in the host access
+    public static HostShell ofServer(Sources sources, ClusterConnection server, String name) {
+        return answering(sources, server, name, server.api().firstEndpoint().toString());
+    }
+
+    /// Returns the shell of a member.
+    ///
+    /// @param name empty for the server that answers
+    public static HostShell ofMember(Sources sources, ClusterImage cluster, String name) {
+        var connection = sources.connection();
+        var contact = cluster.server().environment().serverName();
+        var member = name.isEmpty() ? contact : name;
+        var url =
+                cluster.member(member)
+                        .map(listed -> listed.member().url())
+                        .filter(listed -> !listed.isEmpty())
+                        .orElse(connection.api().firstEndpoint().toString());
+        return member.equals(contact)
+                ? answering(sources, connection, member, url)
+                : new HostShell(
+                        connection,
+                        savedAccess(sources),
+                        member,
+                        url,
+                        connection.api().server().get(member).value());
+    }
+
+    private static HostShell answering(
+            Sources sources, ClusterConnection connection, String name, String url) {
+        var access = savedAccess(sources);
+        if (connection.api().firstEndpoint() instanceof Endpoint.Unix socket) {
+            var host =
+                    socket.remote()
+                            .map(remote ->
+                                    new HostAccess.Host(
+                                            HostAccess.Way.SSH,
+                                            String.join(" ", remote.host().arguments())))
+                            .orElse(new HostAccess.Host(HostAccess.Way.THIS_COMPUTER, ""));
+            access = access.with(new MemberPlaceholders(name, url), host, access.stateDirectory());
+        }
+        return new HostShell(connection, access, name, url, connection.api().server().get());
+    }
+
+    private static HostSettings savedAccess(Sources sources) {
+        return RollingRunner.hosts(
+                        sources.connection(), sources.book().directory(), sources.clock())
+                .settings();
+    }
+
+    /// Reads the host, and changes nothing.
+    ///
+    /// @param paths absolute, relative to the state directory, or of a [HostView#dataset]
+    public HostView view(List<HostAddress> peers, List<String> paths) {
+        var arguments = new ArrayList<String>();
+        arguments.add(pid());
+        arguments.add(daemon.environment().certificate().replaceAll("\\s", ""));
+        arguments.add(
+                peers.stream()
+                        .map(HostView::word)
+                        .filter(word -> word.matches("[\\w.:/-]+"))
+                        .collect(Collectors.joining(" ")));
+        arguments.addAll(paths);
+        try {
+            return new HostView(run(VIEW, arguments));
+        } catch (FailedException noShell) {
+            LOG.debug("No shell on the host of {}: {}", member.name(), noShell.getMessage());
+            return HostView.NONE;
+        }
+    }
+
+    /// Removes the empty folder that a [RecoveryScan] has made, if the host lacked it before.
+    ///
+    /// @param folder relative to the state directory
+    public void removeScanFolder(HostView before, String folder) {
+        if (before.at(folder).content() != HostView.Content.ABSENT) {
+            return;
+        }
+        try {
+            var _ = run(REMOVAL, List.of(pid(), before.directory().orElseThrow() + "/" + folder));
+        } catch (FailedException failure) {
+            LOG.warn("{} stays on the host of {}: {}", folder, member.name(), failure.getMessage());
+        }
+    }
+
+    private String run(String script, List<String> arguments) {
+        var words = arguments.stream().map(ShellWords::quoted).collect(Collectors.joining(" "));
+        var input = "set -- %s\n{\n%s\n} < /dev/null\n".formatted(words, script);
+        return hosts.run(member, "sh -s", input, SCRIPT_TIMEOUT);
+    }
+
+    private String pid() {
+        return Long.toString(daemon.environment().serverPid());
+    }
+}

@@ -1,0 +1,158 @@
+package dev.pileus.model.members;
+
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.forecast.VolumeMove;
+import dev.pileus.model.forecast.maintenance.RemovalAssessment;
+import dev.pileus.model.forecast.maintenance.RemovalForecast;
+import dev.pileus.model.forecast.maintenance.RemovalObstacle;
+import dev.pileus.model.forecast.start.StartRisk;
+import dev.pileus.model.forecast.status.CautionTexts;
+import dev.pileus.model.forecast.status.InstanceTexts;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Builds the obstacles that block a member's removal, and the warnings about what the removal
+/// loses.
+public final class RemovalRemarks {
+    private final RemovalPlan plan;
+    private final RemovalAssessment assessment;
+    private final RemovalForecast removal;
+    private final List<VolumeMove> volumes;
+
+    RemovalRemarks(RemovalPlan plan) {
+        this.plan = plan;
+        assessment = plan.assessment();
+        removal = assessment.removal();
+        volumes = plan.volumes();
+    }
+
+    List<Remark> obstacles() {
+
+        var obstacles = new ArrayList<Remark>();
+        for (var obstacle : removal.obstacles()) {
+            obstacles.add(new Remark(Tone.DANGER, CautionTexts.obstacle(obstacle)));
+        }
+        assessment.dependencies().forEach(dependency -> obstacles.add(dependency.remark()));
+        obstacles.addAll(certainFailures());
+        if (!removal.staying().isEmpty()) {
+            obstacles.add(staying(removal.member(), removal.staying()));
+        }
+        var explained = assessment.dependencies().stream().map(RemovalObstacle::subject).toList();
+        var kept =
+                volumes.stream()
+                        .filter(volume ->
+                                volume.target().isEmpty() && !explained.contains(volume.title()))
+                        .toList();
+        if (removal.answers() && !kept.isEmpty()) {
+            obstacles.add(
+                    new Remark(
+                            Tone.DANGER,
+                            Phrase.of(
+                                    "members.remove.volumes",
+                                    kept.stream()
+                                            .map(VolumeMove::title)
+                                            .collect(Collectors.joining(", ")),
+                                    kept.size(),
+                                    removal.member()),
+                            Phrase.of(
+                                    kept.stream().allMatch(one -> one.volume().usedBy().isEmpty())
+                                            ? "members.remove.volumes.unmoved"
+                                            : "members.remove.volumes.used",
+                                    kept.size())));
+        }
+        obstacles.addAll(plan.ceph().obstacles());
+        return obstacles;
+    }
+
+    /// Returns why the evacuation is certain to fail, which would end the removal halfway.
+    private List<Remark> certainFailures() {
+        return assessment.evacuation().stream()
+                .flatMap(forecast -> forecast.failures().stream())
+                .filter(StartRisk::isCertain)
+                .map(StartRisk::remark)
+                .toList();
+    }
+
+    /// Returns the obstacle that names the instances left on a member.
+    public static Remark staying(String member, List<InstanceKey> instances) {
+        return new Remark(
+                Tone.DANGER,
+                Phrase.of(
+                        "members.remove.staying",
+                        InstanceTexts.names(instances),
+                        instances.size(),
+                        member),
+                Phrase.of("members.remove.staying.detail"));
+    }
+
+    List<Remark> cautions() {
+        var cautions = new ArrayList<>(plan.ceph().cautions());
+        if (!plan.volumesKnown()) {
+            cautions.add(Remark.caution("members.remove.volumes.unknown", removal.member()));
+        }
+        if (removal.answers()) {
+            assessment
+                    .evacuation()
+                    .map(forecast ->
+                            removal.staying().isEmpty()
+                                    ? MaintenanceTexts.cautions(forecast)
+                                    : forecast.failures().stream().map(StartRisk::remark).toList())
+                    .ifPresent(cautions::addAll);
+            cautions.removeAll(certainFailures());
+            if (removal.isContact()) {
+                cautions.add(
+                        new Remark(
+                                Tone.CAUTION,
+                                Phrase.of("members.remove.contact", removal.member()),
+                                Phrase.of("members.remove.contact.detail")));
+            }
+            onlyCopies().filter(_ -> !assessment.isBlocked()).ifPresent(cautions::add);
+        } else {
+            if (!removal.rescuable().isEmpty()) {
+                cautions.add(
+                        new Remark(
+                                Tone.DANGER,
+                                Phrase.of(
+                                        "members.forget.rescuable",
+                                        InstanceTexts.names(removal.rescuable()),
+                                        removal.rescuable().size()),
+                                Phrase.of("members.forget.rescuable.detail", removal.member())));
+            }
+            cautions.add(new Remark(Tone.DANGER, plan.text("lost"), plan.text("lost.detail")));
+            name(
+                            Tone.DANGER,
+                            "members.forget.volumes",
+                            volumes.stream().map(VolumeMove::title).toList())
+                    .ifPresent(cautions::add);
+            onlyCopies().ifPresent(cautions::add);
+
+            if (!plan.imagesKnown()) {
+                cautions.add(Remark.caution("members.forget.images.unknown"));
+            }
+        }
+        return cautions;
+    }
+
+    /// Returns a remark on the images stored only on this member; empty if there are none.
+    Optional<Remark> onlyCopies() {
+        return name(
+                removal.answers() ? Tone.NEUTRAL : Tone.DANGER,
+                plan.key() + "images",
+                plan.images());
+    }
+
+    /// Returns a remark that lists the given names; empty if there are none.
+    private static Optional<Remark> name(Tone tone, String sentence, List<String> things) {
+        return things.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Remark(
+                                tone,
+                                Phrase.of(sentence, String.join(", ", things), things.size())));
+    }
+}

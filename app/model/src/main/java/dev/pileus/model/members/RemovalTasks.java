@@ -1,0 +1,124 @@
+package dev.pileus.model.members;
+
+import dev.pileus.client.ClientException;
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.ContextTask;
+import dev.pileus.model.change.StepContext;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.VolumeSteps;
+import dev.pileus.model.change.expected.ExpectedInstance;
+import dev.pileus.model.change.expected.ExpectedMaintenance;
+import dev.pileus.model.change.readback.Expecting;
+import dev.pileus.model.change.readback.Postcondition;
+import dev.pileus.model.change.readback.ResultReport.Verdict;
+import dev.pileus.model.change.readback.UnknownResultException;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.forecast.Quorum;
+import dev.pileus.model.forecast.VolumeMove;
+import dev.pileus.model.forecast.maintenance.EvacuationPlan;
+import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
+import dev.pileus.model.text.Phrase;
+import java.time.Duration;
+import java.util.List;
+
+/// The steps of a [RemovalPlan] that do not concern Ceph.
+public final class RemovalTasks {
+    private RemovalTasks() {}
+
+    record Carry(VolumeMove move, String target) implements ContextTask {
+        private static final Duration TIMEOUT = Duration.ofHours(6);
+
+        @Override
+        public void run(StepContext context) {
+            VolumeSteps.move(context, move.pool(), move.volume(), target, TIMEOUT);
+        }
+    }
+
+    public record Evacuate(MaintenanceForecast<EvacuationPlan> forecast) implements ContextTask {
+        @Override
+        public void run(StepContext context) {
+            var readBack = context.readBack();
+            var plan = forecast.plan();
+            // The member's status and the votes change again with the removal.
+            var expected =
+                    readBack.withBaselines(
+                            ExpectedMaintenance.of(forecast, () -> Duration.ZERO, (_, _) -> {})
+                                    .stream()
+                                    .filter(ExpectedInstance.class::isInstance)
+                                    .toList());
+            var attempt = MaintenanceAttempt.run(context, forecast, _ -> {});
+            if (!attempt.result().isDone()) {
+                throw new FailedException(attempt.sentences());
+            }
+            readBack.expect(expected);
+            // The instances can still return to the member, which its removal would prevent.
+            if (!readBack.confirm().isAsPlanned()) {
+                throw new FailedException(Phrase.of("members.remove.unconfirmed", plan.member()));
+            }
+            // The read-back only notes a stopped instance that has stayed, and knows no new one.
+            var staying =
+                    context.server().instances().list().stream()
+                            .filter(instance -> instance.location().equals(plan.member()))
+                            .map(InstanceKey::of)
+                            .toList();
+            if (!staying.isEmpty()) {
+                throw new FailedException(
+                        RemovalRemarks.staying(plan.member(), staying).sentences());
+            }
+        }
+    }
+
+    record Remove(String member, boolean force, Quorum after) implements ContextTask, Expecting {
+        @Override
+        public List<Postcondition> postconditions() {
+            return List.of(new ExpectedRemoval(member, after));
+        }
+
+        @Override
+        public void run(StepContext context) {
+            var server = context.server();
+            try {
+                server.members().remove(member, force);
+            } catch (ClientException failure) {
+                if (!failure.isOutcomeUnknown()) {
+                    throw afterRefusal(server, failure);
+                }
+                // A removed member restarts its daemon at once, which can cut off its own answer.
+                awaitAbsence(context, failure);
+                if (!force) {
+                    context.readBack().note(Phrase.of("members.remove.unanswered", member));
+                }
+            }
+        }
+
+        /// Returns `refusal` only if the member is still listed. A server also answers with an
+        /// error if it has removed the member but could not reset it, if an earlier attempt took
+        /// effect, or if the member was renamed. A missing name is therefore no success either.
+        private RuntimeException afterRefusal(ServerApi server, ClientException refusal) {
+            try {
+                return ExpectedRemoval.isListed(server, member)
+                        ? refusal
+                        : unknown("members.remove.unlisted", refusal);
+            } catch (ClientException _) {
+                return unknown("members.remove.unread", refusal);
+            }
+        }
+
+        /// Throws unless the member has left. The plan's own read-back checks the votes afterwards.
+        private void awaitAbsence(StepContext context, ClientException lost) {
+            var readBack = context.readBack().separate();
+            readBack.expect(List.of(ExpectedRemoval.withoutVotes(member)));
+            var verdict = readBack.confirm().verdict();
+            if (verdict == Verdict.DIFFERS) {
+                throw unknown("members.remove.listed", lost);
+            }
+            if (verdict == Verdict.NOT_CONFIRMED) {
+                throw lost;
+            }
+        }
+
+        private UnknownResultException unknown(String finding, ClientException cause) {
+            return new UnknownResultException(Phrase.of(finding, member), cause);
+        }
+    }
+}

@@ -1,0 +1,131 @@
+package dev.pileus.model.members.maintenance;
+
+import dev.pileus.api.Instance;
+import dev.pileus.api.Operation;
+import dev.pileus.model.change.expected.InstanceGoal;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
+import dev.pileus.model.members.maintenance.PlanProgress.Stage;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// Derives the [PlanProgress] of a running evacuation or restore.
+public final class MaintenanceProgress {
+    /// The metadata key of the operation's progress text. Restores use the same key.
+    private static final String TEXT = "evacuation_progress";
+
+    /// Matches e.g. `Migrating "i3" in project "default" to "m1"`; newer servers append the
+    /// transfer progress.
+    private static final Pattern FORM =
+            Pattern.compile("(Stopping|Migrating|Starting) \"([^\"]+)\" in project \"([^\"]+)\".*");
+
+    /// Matches the target of a migration. A restore names the source instead.
+    private static final Pattern TARGET = Pattern.compile("\" to \"([^\"]+)\"");
+
+    private MaintenanceProgress() {}
+
+    /// An instance on its way from one member to another.
+    public record Transit(InstanceKey instance, String from, String to) {}
+
+    /// Returns the migrations that running evacuations and restores report, until they arrive.
+    public static List<Transit> transits(ClusterImage image) {
+        return image.operations().stream()
+                .filter(operation -> !operation.isFinished())
+                .flatMap(operation -> transit(operation, image).stream())
+                .toList();
+    }
+
+    private static Optional<Transit> transit(Operation operation, ClusterImage image) {
+        var named = TARGET.matcher(operation.text(TEXT));
+        var target = named.find() ? named.group(1) : operation.location();
+        return present(operation)
+                .filter(step -> step.stage() == Stage.MOVING)
+                .flatMap(step -> image.instance(step.instance()))
+                .filter(instance -> !instance.location().equals(target))
+                .map(instance ->
+                        new Transit(InstanceKey.of(instance), instance.location(), target));
+    }
+
+    /// Derives each instance's stage from the progress text of the member's operation and from the
+    /// instance's state. Servers start on instances in order but may handle several at once, so an
+    /// earlier instance counts as done only when it has moved, started or stopped as planned.
+    public static PlanProgress of(MaintenanceForecast<?> forecast, ClusterImage image) {
+        var present = present(forecast.plan().member(), image);
+        var goals = InstanceGoal.of(forecast);
+        boolean known = present.filter(now -> goals.stream().anyMatch(now::isAbout)).isPresent();
+        Map<InstanceKey, Instance> instances =
+                image.instances().stream()
+                        .collect(
+                                Collectors.toMap(
+                                        InstanceKey::of, Function.identity(), (one, _) -> one));
+        var stages = new LinkedHashMap<InstanceKey, Stage>();
+        boolean before = known;
+        for (var goal : goals) {
+            var now = present.filter(it -> it.isAbout(goal));
+            before &= now.isEmpty();
+            boolean met =
+                    goal.changesSomething()
+                            && Optional.ofNullable(instances.get(goal.key()))
+                                    .filter(goal::isMetBy)
+                                    .isPresent();
+            var begun =
+                    Optional.ofNullable(instances.get(goal.key()))
+                            .map(one -> begun(goal, one))
+                            .orElse(Stage.MOVING);
+            var otherwise = met ? Stage.DONE : before ? begun : Stage.WAITING;
+            stages.put(goal.key(), now.map(Present::stage).orElse(otherwise));
+        }
+        return new PlanProgress(stages);
+    }
+
+    /// Returns the stage of an instance that the server has begun to process.
+    private static Stage begun(InstanceGoal goal, Instance instance) {
+        if (!goal.isRightPlace(goal.from()) && instance.location().equals(goal.from())) {
+            return Stage.MOVING;
+        }
+        return switch (goal.power()) {
+            case UP -> instance.isUp() ? Stage.DONE : Stage.STARTING;
+            case DOWN -> instance.isUp() ? Stage.STOPPING : Stage.DONE;
+            case ANY -> Stage.DONE;
+        };
+    }
+
+    private record Present(InstanceKey instance, Stage stage) {
+        boolean isAbout(InstanceGoal goal) {
+            return goal.key().equals(instance);
+        }
+    }
+
+    private static Optional<Present> present(String member, ClusterImage image) {
+        return image.operations().stream()
+                .filter(operation -> operation.location().equals(member))
+                .filter(operation -> !operation.isFinished())
+                .map(MaintenanceProgress::present)
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+
+    private static Optional<Present> present(Operation operation) {
+        var matcher = FORM.matcher(operation.text(TEXT));
+        return matcher.matches()
+                ? Optional.of(
+                        new Present(
+                                new InstanceKey(matcher.group(3), matcher.group(2)),
+                                stage(matcher.group(1))))
+                : Optional.empty();
+    }
+
+    private static Stage stage(String verb) {
+        return switch (verb) {
+            case "Stopping" -> Stage.STOPPING;
+            case "Starting" -> Stage.STARTING;
+            default -> Stage.MOVING;
+        };
+    }
+}

@@ -1,0 +1,99 @@
+package dev.pileus.model.members.maintenance;
+
+import dev.pileus.api.ClusterMember;
+import dev.pileus.api.Instance;
+import dev.pileus.api.MemberStatus;
+import dev.pileus.model.change.expected.InstanceGoal;
+import dev.pileus.model.change.expected.InstanceGoal.Judgement;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.forecast.maintenance.EvacuationPlan;
+import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
+import dev.pileus.model.forecast.maintenance.Plan;
+import dev.pileus.model.forecast.maintenance.RestorePlan;
+import dev.pileus.model.members.maintenance.PlanResult.Ending;
+import dev.pileus.model.members.maintenance.PlanResult.InstanceResult;
+import dev.pileus.model.members.maintenance.PlanResult.InstanceResult.Verdict;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Builds the [PlanResult] of an evacuation or restore that is not read back: one that has failed,
+/// or that a program runs without the runner.
+public final class PlanCheck {
+    private final MaintenanceForecast<?> forecast;
+    private final Plan plan;
+    private final Map<String, MemberStatus> members;
+    private final Map<InstanceKey, Instance> instances;
+
+    PlanCheck(
+            MaintenanceForecast<?> forecast,
+            List<ClusterMember> members,
+            List<Instance> instances) {
+        this.forecast = forecast;
+        this.plan = forecast.plan();
+        this.members =
+                members.stream()
+                        .collect(
+                                Collectors.toMap(
+                                        ClusterMember::serverName, ClusterMember::condition));
+        this.instances =
+                instances.stream()
+                        .collect(
+                                Collectors.toMap(
+                                        InstanceKey::of, Function.identity(), (one, _) -> one));
+    }
+
+    PlanResult result(Ending ending) {
+        var planned = InstanceGoal.of(forecast).stream().map(this::result).toList();
+        var results = Stream.concat(planned.stream(), unplanned(ending)).toList();
+        return new PlanResult(plan, seen(ending, results), results);
+    }
+
+    /// Returns the instances that still run on an evacuated member although the plan had no goal
+    /// for them, e.g. because they were created after it was made.
+    private Stream<InstanceResult> unplanned(Ending ending) {
+        if (!(plan instanceof EvacuationPlan) || !(ending instanceof Ending.Done)) {
+            return Stream.empty();
+        }
+        return InstanceGoal.unplanned(plan, instances.values()).stream()
+                .map(one -> new InstanceResult(one, Verdict.NOT_MOVED, plan.member(), true));
+    }
+
+    /// Counts an evacuation or restore as done even if its operation was not seen to start or end,
+    /// provided that the member has the expected status and no instance needs further action.
+    private Ending seen(Ending ending, List<InstanceResult> results) {
+        boolean unsure = ending instanceof Ending.Unseen || ending instanceof Ending.NotBegun;
+        boolean allDone = memberIsAsWanted() && results.stream().noneMatch(InstanceResult::isOpen);
+        return unsure && allDone ? new Ending.Done() : ending;
+    }
+
+    private boolean memberIsAsWanted() {
+        var wanted =
+                switch (plan) {
+                    case EvacuationPlan _ -> MemberStatus.EVACUATED;
+                    case RestorePlan _ -> MemberStatus.ONLINE;
+                };
+        return members.get(plan.member()) == wanted;
+    }
+
+    private InstanceResult result(InstanceGoal goal) {
+        var found = Optional.ofNullable(instances.get(goal.key()));
+        return released(goal.key(), found.map(instance -> judge(goal, instance)));
+    }
+
+    private Judgement judge(InstanceGoal goal, Instance instance) {
+        boolean evacuated = members.get(instance.location()) == MemberStatus.EVACUATED;
+        return new Judgement(instance, goal.compare(instance, memberIsAsWanted(), evacuated));
+    }
+
+    /// Returns the released form of a judgement, which is empty for an instance that is gone.
+    public static InstanceResult released(InstanceKey key, Optional<Judgement> judgement) {
+        return judgement.orElse(null) instanceof Judgement(var instance, var match)
+                ? new InstanceResult(
+                        key, Verdict.valueOf(match.name()), instance.location(), instance.isUp())
+                : new InstanceResult(key, Verdict.GONE, "", false);
+    }
+}

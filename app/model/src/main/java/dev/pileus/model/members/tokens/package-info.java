@@ -1,0 +1,4 @@
+@NullMarked
+package dev.pileus.model.members.tokens;
+
+import org.jspecify.annotations.NullMarked;

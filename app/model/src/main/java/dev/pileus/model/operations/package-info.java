@@ -1,6 +1,0 @@
-/// Describes a cluster's operations for display: kind of work, progress, remaining time and
-/// outcome.
-@NullMarked
-package dev.pileus.model.operations;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Checks a placement scriptlet, and tries it on the cluster's data before it is saved.
-@NullMarked
-package dev.pileus.model.placement;
-
-import org.jspecify.annotations.NullMarked;

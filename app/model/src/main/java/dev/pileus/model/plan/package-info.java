@@ -1,6 +1,0 @@
-/// Predicts the effects of a change before it runs: pure computation over the cached cluster state,
-/// with typed results that the desktop localises.
-@NullMarked
-package dev.pileus.model.plan;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,42 @@
+package dev.pileus.model.repair.causes;
+
+import dev.pileus.model.repair.evidence.ClusterEvidence;
+import dev.pileus.model.repair.evidence.MemberReading;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.trust.Fingerprint;
+import java.security.cert.X509Certificate;
+import java.util.Optional;
+
+/// The member has another cluster certificate than the others, as after a replacement that it has
+/// missed.
+final class CertificateDiffersCause implements OutageCause {
+
+    @Override
+    public String code() {
+        return "CERTIFICATE_DIFFERS";
+    }
+
+    @Override
+    public Optional<OutageFinding> find(MemberReading member, ClusterEvidence cluster) {
+        var expected = cluster.certificate().orElse(null);
+        if (expected == null || member.isUp()) {
+            return Optional.empty();
+        }
+        return member.certificate()
+                .filter(shown -> !shown.equals(expected))
+                // Without the host, the certificate may be that of a proxy or of another program on
+                // that port.
+                .filter(shown -> member.state().isPresent() || isOfDaemon(shown))
+                .map(shown ->
+                        found(
+                                member,
+                                Phrase.of(
+                                        "diagnosis.evidence.differs",
+                                        Fingerprint.of(shown).shortForm(),
+                                        Fingerprint.of(expected).shortForm())));
+    }
+
+    private static boolean isOfDaemon(X509Certificate shown) {
+        return shown.getSubjectX500Principal().getName().contains("CN=root@");
+    }
+}

@@ -1,0 +1,254 @@
+package dev.pileus.model.repair.evidence;
+
+import dev.pileus.api.Certificate;
+import dev.pileus.api.ClusterMember;
+import dev.pileus.api.MemberStatus;
+import dev.pileus.client.ClientException;
+import dev.pileus.client.Endpoint;
+import dev.pileus.client.HostAddress;
+import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.cluster.Trouble;
+import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.connections.OpeningTexts;
+import dev.pileus.model.history.HistoryFolder;
+import dev.pileus.model.history.timeline.PastMoment;
+import dev.pileus.model.hosts.AdminCommands;
+import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
+import dev.pileus.model.repair.RaftMembers;
+import dev.pileus.model.repair.evidence.Roster.Source;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.trust.Fingerprint;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Reads the evidence of one diagnosis through a connection, whether or not a server has answered
+/// it.
+public final class ConnectionEvidence implements EvidenceSource {
+    private static final Logger LOG = LoggerFactory.getLogger(ConnectionEvidence.class);
+
+    /// The most members that are asked for the member list, the voters first.
+    private static final int MOST_LISTS = 9;
+
+    private final ClusterConnection connection;
+    private final DaemonHosts hosts;
+    private final HistoryFolder history;
+    private final InstantSource time;
+    private final MemberPorts ports;
+    private volatile Endpoint entry;
+
+    /// Why a server that works has not listed its members.
+    private volatile @Nullable Phrase refusal;
+
+    public ConnectionEvidence(
+            ClusterConnection connection,
+            DaemonHosts hosts,
+            HistoryFolder history,
+            InstantSource time) {
+        this.connection = connection;
+        this.hosts = hosts;
+        this.history = history;
+        this.time = time;
+        ports = new MemberPorts(connection.api());
+        entry = connection.api().firstEndpoint();
+    }
+
+    @Override
+    public Roster remembered() {
+        return history.find(connection.connection())
+                .flatMap(store -> LastMap.of(store, time))
+                .map(ConnectionEvidence::recorded)
+                .filter(roster -> !roster.members().isEmpty())
+                .orElseGet(() ->
+                        Roster.of(
+                                Source.ADDRESSES,
+                                time.instant(),
+                                addresses().stream()
+                                        .map(address ->
+                                                new DatabaseMember(
+                                                        address.toString(),
+                                                        "https://" + address,
+                                                        "",
+                                                        Optional.empty()))
+                                        .toList()));
+    }
+
+    private static Roster recorded(PastMoment.Recorded map) {
+        var members =
+                map.state().members().stream().map(member -> member.image().member()).toList();
+        return Roster.of(Source.HISTORY, map.at(), Roster.entries(members));
+    }
+
+    private List<HostAddress> addresses() {
+        return connection.api().endpoints().stream()
+                .flatMap(endpoint ->
+                        endpoint instanceof Endpoint.Https https
+                                ? Stream.of(https.address())
+                                : Stream.empty())
+                .toList();
+    }
+
+    @Override
+    public Roster roster(Roster known) {
+        var leaderless = new ConcurrentLinkedQueue<List<ClusterMember>>();
+        var calls =
+                entries(known).stream()
+                        .<Callable<Map.Entry<Endpoint, List<ClusterMember>>>>map(endpoint ->
+                                () -> Map.entry(endpoint, listWithLeader(endpoint, leaderless)))
+                        .toList();
+        var working = first(calls);
+        if (working.isPresent()) {
+            entry = working.get().getKey();
+            return Roster.ofCluster(working.get().getValue(), trusted(), time.instant());
+        }
+        if (refusal != null) {
+            throw new StepPlan.FailedException(refusal);
+        }
+        return leaderless.stream()
+                .findFirst()
+                .map(Roster::entries)
+                .or(() -> fromDisks(known))
+                .map(members -> Roster.of(Source.COPY, time.instant(), members))
+                .orElse(known);
+    }
+
+    private List<Endpoint> entries(Roster known) {
+        if (ports.isSocket()) {
+            return List.of(entry);
+        }
+        var members =
+                known.members().stream()
+                        .sorted(Comparator.comparing(member -> !member.isVoter()))
+                        .map(DatabaseMember::url)
+                        .filter(url -> HostAddress.tryParse(url).isPresent())
+                        .map(Endpoint::parse);
+        return Stream.of(Stream.of(entry), members, connection.api().endpoints().stream())
+                .<Endpoint>flatMap(endpoints -> endpoints)
+                .distinct()
+                .limit(MOST_LISTS)
+                .toList();
+    }
+
+    /// Throws if the member knows no leader. Incus and LXD then fail the request, and our engine
+    /// lists what it last knew.
+    private List<ClusterMember> listWithLeader(
+            Endpoint endpoint, Collection<List<ClusterMember>> leaderless) {
+        var members = list(endpoint);
+        if (members.stream()
+                .noneMatch(member ->
+                        member.isLeader() && member.condition() != MemberStatus.OFFLINE)) {
+            leaderless.add(members);
+            throw new IllegalStateException(endpoint + " knows no leader");
+        }
+        return members;
+    }
+
+    private List<ClusterMember> list(Endpoint endpoint) {
+        try {
+            return ports.at(endpoint).members().list();
+        } catch (ClientException failed) {
+            var trouble = Trouble.of(failed);
+            if (trouble instanceof Trouble.NotTrusted
+                    || (trouble instanceof Trouble.UnknownCertificate
+                            && pin().isEmpty()
+                            && addresses().size() == 1)) {
+                refusal =
+                        new Phrase.Told(messages ->
+                                new OpeningTexts(messages)
+                                        .of(connection.connection().name(), trouble));
+            } else if (failed.reason().contains("not clustered")) {
+                refusal = Phrase.of("diagnosis.cli.standalone");
+            }
+            throw failed;
+        }
+    }
+
+    private Set<String> trusted() {
+        try {
+            return ports.at(entry).certificates().list().stream()
+                    .filter(certificate -> certificate.type().equals("server"))
+                    .map(Certificate::fingerprint)
+                    .collect(Collectors.toSet());
+        } catch (ClientException unread) {
+            LOG.debug("Cannot read the trust store: {}", unread.getMessage());
+            return Set.of();
+        }
+    }
+
+    /// Reads the names and roles from a host, if nothing but addresses is known.
+    private Optional<List<DatabaseMember>> fromDisks(Roster known) {
+        if (known.source() != Source.ADDRESSES) {
+            return Optional.empty();
+        }
+        return first(
+                        known.members().stream()
+                                .limit(MOST_LISTS)
+                                .<Callable<List<DatabaseMember>>>map(
+                                        member -> () -> fromDisk(member))
+                                .toList())
+                .filter(members -> !members.isEmpty());
+    }
+
+    private List<DatabaseMember> fromDisk(DatabaseMember member) {
+        // The connection may know the member by another name or address than the cluster does.
+        if (!(hosts.readUnidentified(member, List.of()) instanceof HostState state)
+                || state.mayMigrate()) {
+            throw new IllegalStateException("Cannot safely read the members on " + member.name());
+        }
+        var show = AdminCommands.usual(state.product()).in(state.directory()).show();
+        return RaftMembers.parse(hosts.run(member, show, "", DaemonHosts.READ_TIMEOUT))
+                .holders()
+                .stream()
+                .map(DatabaseMember::of)
+                .toList();
+    }
+
+    /// Makes all calls at once, and returns the result of the first that succeeds.
+    private static <T> Optional<T> first(List<Callable<T>> calls) {
+        var threads = Executors.newVirtualThreadPerTaskExecutor();
+        try {
+            return calls.isEmpty() ? Optional.empty() : Optional.of(threads.invokeAny(calls));
+        } catch (ExecutionException none) {
+            LOG.debug("No member has listed the members: {}", none.getMessage());
+            return Optional.empty();
+        } catch (InterruptedException cancelled) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    @Override
+    public PortReading relay(DatabaseMember member) {
+        return ports.relay(entry, member.name());
+    }
+
+    @Override
+    public PortReading port(DatabaseMember member) {
+        return ports.read(member.url(), addresses());
+    }
+
+    @Override
+    public HostReading host(DatabaseMember member, List<HostAddress> peers) {
+        return hosts.read(member, peers);
+    }
+
+    @Override
+    public Optional<Fingerprint> pin() {
+        return connection.current().pin();
+    }
+}

@@ -1,0 +1,83 @@
+package dev.pileus.model.repair.evidence;
+
+import dev.pileus.base.ShellWords;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The systemd service that runs a member's daemon.
+///
+/// @param state such as `active/running`
+/// @param hasProcess whether systemd knows of a main process. The stock units stay `activating` for
+///   ten minutes after a failed start, without one
+/// @param invocation the ID of the latest start; empty if there was none since the boot
+/// @param restarted whether systemd has made that start by itself, after a failure
+/// @param exitStatus the exit code or signal of its main process; `0` if it runs, or has ended in
+///   order
+public record DaemonUnit(
+        String name,
+        String state,
+        boolean hasProcess,
+        String invocation,
+        boolean restarted,
+        String exitStatus) {
+    /// The units that stop the instances when their host goes down, and that stop with the daemon's
+    /// socket.
+    private static final Map<String, String> COMPANIONS =
+            Map.of(
+                    "incus.service",
+                    "incus-startup.service",
+                    "lxd.service",
+                    "lxd-containers.service");
+
+    /// Parses the output of `systemctl show`.
+    static Optional<DaemonUnit> parse(List<String> lines) {
+        var values = new HashMap<String, String>();
+        lines.stream()
+                .map(line -> line.split("=", 2))
+                .filter(pair -> pair.length == 2)
+                .forEach(pair -> values.put(pair[0], pair[1]));
+        return Optional.ofNullable(values.get("Id"))
+                .filter(name -> name.matches("[a-z][a-z.-]+"))
+                .map(name ->
+                        new DaemonUnit(
+                                name,
+                                values.get("ActiveState") + "/" + values.get("SubState"),
+                                !values.getOrDefault("MainPID", "0").equals("0"),
+                                values.getOrDefault("InvocationID", ""),
+                                !values.getOrDefault("NRestarts", "0").equals("0"),
+                                values.getOrDefault("ExecMainStatus", "0")));
+    }
+
+    /// Returns whether systemd has started the daemon again after a failure, or is about to.
+    public boolean followsFailure() {
+        return restarted || state.endsWith("/auto-restart");
+    }
+
+    public boolean isSnap() {
+        return name.startsWith("snap.");
+    }
+
+    /// Returns the command that starts a daemon that does not run, also after failed starts.
+    public String startCommand() {
+        var start =
+                "systemctl reset-failed %s; systemctl %s --no-block %s"
+                        .formatted(
+                                ShellWords.quoted(name.replace(".service", ".*")),
+                                isSnap() ? "start" : "restart",
+                                name);
+        var companion = COMPANIONS.get(name);
+        return companion == null
+                ? start
+                : start
+                        + " && if systemctl -q is-enabled %1$s 2> /dev/null; then systemctl start --no-block %1$s; fi"
+                                .formatted(companion);
+    }
+
+    /// Returns the command that restarts the daemon alone. The snap stops its instances on
+    /// `restart`.
+    public String restartCommand() {
+        return "systemctl %s --no-block %s".formatted(isSnap() ? "reload" : "restart", name);
+    }
+}

@@ -1,0 +1,78 @@
+package dev.pileus.model.repair.evidence;
+
+import dev.pileus.api.ClusterMember;
+import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
+import dev.pileus.model.text.Phrase;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// The members that a diagnosis asks, and where their names, addresses and roles come from.
+///
+/// @param listed the cluster's own entries, by name; empty unless the source is the cluster
+/// @param trusted the fingerprints of the members in the trust store; empty if it was not read
+public record Roster(
+        Source source,
+        Instant at,
+        List<DatabaseMember> members,
+        Map<String, ClusterMember> listed,
+        Set<String> trusted) {
+    public Roster {
+        members = List.copyOf(members);
+        listed = Map.copyOf(listed);
+        trusted = Set.copyOf(trusted);
+    }
+
+    public enum Source {
+        /// A member that knows a leader.
+        CLUSTER,
+        /// A member's own copy of the database, which may be outdated.
+        COPY,
+        HISTORY,
+        /// The addresses of the connection, which tell neither names nor roles.
+        ADDRESSES
+    }
+
+    public static Roster ofCluster(List<ClusterMember> members, Set<String> trusted, Instant at) {
+        var listed =
+                members.stream()
+                        .collect(
+                                Collectors.toMap(
+                                        ClusterMember::serverName,
+                                        member -> member,
+                                        (first, _) -> first));
+        return new Roster(Source.CLUSTER, at, entries(members), listed, trusted);
+    }
+
+    public static Roster of(Source source, Instant at, List<DatabaseMember> members) {
+        return new Roster(source, at, members, Map.of(), Set.of());
+    }
+
+    static List<DatabaseMember> entries(List<ClusterMember> members) {
+        return members.stream()
+                .map(member ->
+                        new DatabaseMember(
+                                member.serverName(), member.url(), role(member), Optional.empty()))
+                .toList();
+    }
+
+    private static String role(ClusterMember member) {
+        if (member.isVoter()) {
+            return "voter";
+        }
+        return member.isStandby() ? "stand-by" : "spare";
+    }
+
+    /// Returns whether the cluster's database works.
+    public boolean hasLeader() {
+        return source == Source.CLUSTER;
+    }
+
+    /// Says where the list comes from.
+    public Phrase origin() {
+        return Phrase.of("diagnosis.roster." + source, at);
+    }
+}

@@ -1,0 +1,95 @@
+package dev.pileus.model.rolling;
+
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.Observations;
+import dev.pileus.model.cluster.Repeater;
+import dev.pileus.model.cluster.live.ObservationSink;
+import dev.pileus.model.hosts.HostInquiry;
+import dev.pileus.model.hosts.HostSettings;
+import dev.pileus.model.hosts.services.HostAnswers;
+import dev.pileus.model.hosts.services.HostServices;
+import dev.pileus.model.hosts.services.HostStatements;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// Keeps the answers of the services on the hosts recent in a live image: about the member that the
+/// user looks at, and about the one on which the health checks ask. Thread-safe.
+public final class HostWatch implements AutoCloseable {
+    private static final Duration INTERVAL = Duration.ofSeconds(30);
+
+    private final Supplier<HostInquiry> inquiry;
+    private final ObservationSink sink;
+    private final Repeater asking =
+            new Repeater("host-services", INTERVAL, Duration.ofMillis(500), this::ask);
+    private volatile ClusterImage image = ClusterImage.nothing();
+    private volatile Optional<String> selected = Optional.empty();
+
+    /// Only the asking thread uses them.
+    private HostAnswers answers = HostAnswers.NONE;
+
+    private Optional<HostSettings> askedWith = Optional.empty();
+
+    public HostWatch(Supplier<HostInquiry> inquiry, ObservationSink sink) {
+        this.inquiry = inquiry;
+        this.sink = sink;
+        asking.start();
+    }
+
+    /// Accepts the newest image. Returns at once.
+    public void show(ClusterImage newest) {
+        var before = image;
+        image = newest;
+        if (!HostStatements.subjects(before).equals(HostStatements.subjects(newest))
+                || !standing(before).equals(standing(newest))) {
+            asking.ask();
+        }
+    }
+
+    private static List<Boolean> standing(ClusterImage image) {
+        return image.members().stream().map(MemberImage::answers).toList();
+    }
+
+    public void select(Optional<String> member) {
+        selected = member;
+        member.ifPresent(_ -> asking.ask());
+    }
+
+    public void askAgain() {
+        asking.ask();
+    }
+
+    private void ask() {
+        var hosts = inquiry.get();
+        var settings = hosts.saved();
+        if (!settings.equals(askedWith)) {
+            askedWith = settings;
+            settings.ifPresent(sink::observe);
+            answers = HostAnswers.NONE;
+            sink.observe(answers);
+        }
+        var statements = hosts.statements();
+        sink.observe(statements);
+        var now = Observations.add(image, statements);
+        try {
+            for (var member :
+                    Stream.concat(selected.stream(), HostServices.witness(now).stream())
+                            .distinct()
+                            .toList()) {
+                answers = answers.with(hosts.ask(now, List.of(member)));
+                sink.observe(answers);
+            }
+        } catch (CancellationException closed) {
+            // The thread is interrupted, and ends.
+        }
+    }
+
+    @Override
+    public void close() {
+        asking.close();
+    }
+}

@@ -1,5 +1,0 @@
-/// Snapshot schedules of instances and custom volumes: their meaning in words, and changes of them.
-@NullMarked
-package dev.pileus.model.schedules;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,142 @@
+package dev.pileus.model.settings.certificates;
+
+import dev.pileus.model.change.ContextTask;
+import dev.pileus.model.change.StepContext;
+import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.readback.ResultFinding;
+import dev.pileus.model.change.readback.ServerChange;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.settings.certificates.CertificateReplacement.Presented;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import dev.pileus.trust.ClientIdentity;
+import dev.pileus.trust.Fingerprint;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/// The plan that replaces the cluster certificate. A failed certificate check blocks the plan; a
+/// doubtful one only adds a caution.
+///
+/// @param before the fingerprint of the current cluster certificate
+public record CertificateChange(
+        Fingerprint before,
+        ClientIdentity next,
+        List<MemberImage> members,
+        List<CertificateCheck> checks,
+        Client client)
+        implements StepPlan {
+    public CertificateChange {
+        members = List.copyOf(members);
+        checks = List.copyOf(checks);
+    }
+
+    /// The clock and callbacks of the client that requests the replacement, whose connection must
+    /// survive the change of certificate.
+    ///
+    /// @param time decides whether the certificate is valid now
+    /// @param expect receives the certificates that the connection must accept from then on
+    /// @param presented receives which certificate each member presents afterwards, by member name
+    public record Client(
+            InstantSource time,
+            Consumer<Set<Fingerprint>> expect,
+            Consumer<Map<String, Presented>> presented) {}
+
+    public static CertificateChange of(
+            Fingerprint before, ClientIdentity next, ClusterImage image, Client client) {
+        var checks = CertificateCheck.of(next.certificate(), image, client.time().instant());
+        return new CertificateChange(before, next, image.members(), checks, client);
+    }
+
+    @Override
+    public String key() {
+        return "certificate.plan.";
+    }
+
+    @Override
+    public List<Object> arguments() {
+        return List.of(next.fingerprint().shortForm());
+    }
+
+    @Override
+    public List<Step> steps() {
+        return List.of(
+                new Step(before.shortForm(), text("step"), text("effect"), "", new Replace(this)));
+    }
+
+    @Override
+    public boolean isNoticed() {
+        return true;
+    }
+
+    @Override
+    public List<Remark> obstacles() {
+        return having(CertificateCheck.Verdict.FAILS).map(CertificateChange::obstacle).toList();
+    }
+
+    @Override
+    public List<Remark> cautions() {
+        return having(CertificateCheck.Verdict.DOUBTFUL).map(CertificateChange::caution).toList();
+    }
+
+    private Stream<CertificateCheck> having(CertificateCheck.Verdict verdict) {
+        return checks.stream().filter(check -> check.verdict() == verdict);
+    }
+
+    private static Remark obstacle(CertificateCheck check) {
+        var key =
+                switch (check) {
+                    case CertificateCheck.Dates _ -> "certificate.stop.dates";
+                    case CertificateCheck.Names _ -> "certificate.stop.names";
+                    case CertificateCheck.Usage _ -> "certificate.stop.usage";
+                    case CertificateCheck.Strength _ -> "certificate.stop.strength";
+                    case CertificateCheck.Online online ->
+                            online.silent().isEmpty()
+                                    ? "certificate.stop.silence"
+                                    : "certificate.stop.online";
+                };
+        return new Remark(Tone.DANGER, Phrase.of(key), Phrase.of(key + ".detail"));
+    }
+
+    /// Returns the caution for a doubtful check. Only two checks can be doubtful: the subject
+    /// alternative names and the expiry date.
+    private static Remark caution(CertificateCheck check) {
+        return new Remark(
+                Tone.CAUTION,
+                check instanceof CertificateCheck.Names names
+                        ? Phrase.of("certificate.plan.unnamed", String.join(", ", names.missing()))
+                        : Phrase.of("certificate.plan.expiring"));
+    }
+
+    private record Replace(CertificateChange plan) implements ContextTask, ServerChange {
+        @Override
+        public void run(StepContext context) {
+            var presented =
+                    CertificateReplacement.replace(
+                            context.server(),
+                            plan.client().expect(),
+                            plan.before(),
+                            plan.next(),
+                            plan.members());
+            plan.client().presented().accept(presented);
+            context.readBack().found(finding(presented));
+        }
+
+        private static ResultFinding finding(Map<String, Presented> presented) {
+            if (presented.containsValue(Presented.OLD)) {
+                return ResultFinding.differs(
+                        Phrase.of("certificate.partly"), Phrase.of("certificate.partly.detail"));
+            }
+            return presented.containsValue(Presented.UNKNOWN)
+                    ? ResultFinding.notConfirmed(
+                            Phrase.of("certificate.plan.unseen"),
+                            Phrase.of("stored.presented.check"))
+                    : ResultFinding.holds(Phrase.of("stored.presented"));
+        }
+    }
+}

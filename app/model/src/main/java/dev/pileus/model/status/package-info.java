@@ -1,5 +1,0 @@
-/// The texts and tones of states and verdicts, the same in every view.
-@NullMarked
-package dev.pileus.model.status;
-
-import org.jspecify.annotations.NullMarked;

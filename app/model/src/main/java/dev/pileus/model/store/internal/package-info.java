@@ -1,5 +1,0 @@
-/// Types that released signatures name, and that therefore cannot move. Takes no new types.
-@NullMarked
-package dev.pileus.model.store.internal;
-
-import org.jspecify.annotations.NullMarked;

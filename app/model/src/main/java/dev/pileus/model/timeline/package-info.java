@@ -1,6 +1,0 @@
-/// Records the history of the cluster map's members and instances, reconstructs any recorded
-/// moment, and compares two moments.
-@NullMarked
-package dev.pileus.model.timeline;
-
-import org.jspecify.annotations.NullMarked;

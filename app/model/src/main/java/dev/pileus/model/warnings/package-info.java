@@ -1,5 +1,0 @@
-/// Plans changes of the warnings that servers have recorded.
-@NullMarked
-package dev.pileus.model.warnings;
-
-import org.jspecify.annotations.NullMarked;

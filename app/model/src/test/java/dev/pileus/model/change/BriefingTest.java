@@ -1,0 +1,114 @@
+package dev.pileus.model.change;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.model.text.Language;
+import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.time.Clock;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class BriefingTest {
+    private static final Messages ENGLISH = new Messages(Language.ENGLISH, Clock.systemUTC());
+
+    @Test
+    void putsTheWorstFirstAndTakesItsColour() {
+        var briefing =
+                Briefing.of(
+                        List.of(
+                                Effect.restarts(instance("a")),
+                                Effect.stopped(instance("b")),
+                                Effect.deleted(instance("c")),
+                                Effect.restarts(instance("d"))),
+                        List.of(remark(Tone.OK, "Fine."), remark(Tone.CAUTION, "Mind.")),
+                        ENGLISH);
+
+        assertThat(lines(briefing))
+                .containsExactly(
+                        "c will be deleted", "b stays stopped", "Mind.", "a, d restart", "Fine.");
+        assertThat(ENGLISH.text(briefing.headline()))
+                .isEqualTo(
+                        "Data of 1 instance will be lost. 1 instance goes down. There is 1 warning.");
+        assertThat(briefing.tone()).isEqualTo(Tone.DANGER);
+    }
+
+    @Test
+    void doesNotRepeatItsHeadlineBeforeTheReasons() {
+        var verdict = new Remark(Tone.DANGER, Phrase.verbatim("It will be incomplete."));
+        var reason = new Remark(Tone.DANGER, Phrase.verbatim("Cannot reach m2."));
+
+        var briefing = Briefing.of(List.of(), List.of(verdict, reason), ENGLISH);
+
+        assertThat(ENGLISH.text(briefing.headline())).isEqualTo("It will be incomplete.");
+        assertThat(briefing.linesBelow()).containsExactly(Briefing.Line.of(reason));
+        assertThat(Briefing.of(List.of(), List.of(verdict), ENGLISH).linesBelow()).isEmpty();
+        var other = remark(Tone.CAUTION, "The disk is slow.");
+        assertThat(Briefing.of(List.of(), List.of(verdict, other), ENGLISH).linesBelow())
+                .hasSize(2);
+    }
+
+    @Test
+    void foldsOnlyNotesAndTheWarningsThatAnEffectStandsFor() {
+        var claimed = remark(Tone.CAUTION, "a will restart.");
+        var note = remark(Tone.NEUTRAL, "By the way.");
+        var restart = Effect.restarts(instance("a")).withGrounds(List.of(claimed));
+
+        var briefing =
+                Briefing.of(
+                        List.of(restart),
+                        List.of(claimed, note, remark(Tone.DANGER, "It fails.")),
+                        ENGLISH);
+
+        assertThat(lines(briefing)).containsExactly("It fails.", "a restarts");
+        assertThat(briefing.lines().getLast().grounds()).containsExactly(claimed);
+        assertThat(briefing.lines().getLast().remark().tone()).isEqualTo(Tone.CAUTION);
+        assertThat(ENGLISH.text(briefing.headline()))
+                .isEqualTo("It fails. 1 instance is interrupted.");
+        assertThat(briefing.notes()).containsExactly(note);
+        assertThat(briefing.tone()).isEqualTo(Tone.DANGER);
+    }
+
+    @Test
+    void countsAThousandReasonsInOneLineAndKeepsEachName() {
+        var effects =
+                IntStream.range(0, 1000)
+                        .mapToObj(number ->
+                                Effect.stopped(instance("c" + number))
+                                        .because(Phrase.verbatim("Disk " + number)))
+                        .toList();
+
+        var briefing = Briefing.of(effects, List.of(), ENGLISH);
+
+        assertThat(lines(briefing)).containsExactly("c0, c1, c2, c3, and 996 more stay stopped");
+        assertThat(briefing.lines().getFirst().grounds())
+                .map(ground -> ENGLISH.text(ground.sentences()))
+                .hasSize(1000)
+                .endsWith("c999 stays stopped. Disk 999");
+    }
+
+    @Test
+    void aGoodHeadlineTakesTheColourOfAWarningBelowIt() {
+        var warning = Briefing.Line.of(remark(Tone.CAUTION, "Mind."));
+
+        assertThat(Briefing.under(remark(Tone.OK, "Done."), List.of(warning), List.of()).tone())
+                .isEqualTo(Tone.CAUTION);
+    }
+
+    private static List<String> lines(Briefing briefing) {
+        return briefing.lines().stream()
+                .map(line -> ENGLISH.text(line.remark().sentences()))
+                .toList();
+    }
+
+    private static Remark remark(Tone tone, String text) {
+        return new Remark(tone, Phrase.verbatim(text));
+    }
+
+    private static Affected instance(String name) {
+        return Affected.Type.INSTANCE.named(name);
+    }
+}

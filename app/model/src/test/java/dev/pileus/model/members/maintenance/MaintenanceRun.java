@@ -1,0 +1,42 @@
+package dev.pileus.model.members.maintenance;
+
+import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.ReleasedTasks;
+import dev.pileus.model.forecast.maintenance.Plan;
+import dev.pileus.model.forecast.maintenance.ReleasedForecasts;
+import java.time.Duration;
+
+/// Runs the plan of an evacuation or restore for a test, and judges where its instances are.
+public final class MaintenanceRun {
+
+    private final ServerApi server;
+    private final Duration silence;
+
+    public MaintenanceRun(ServerApi server) {
+        this(server, MaintenanceRunner.IDLE_TIMEOUT);
+    }
+
+    MaintenanceRun(ServerApi server, Duration silence) {
+        this.server = server;
+        this.silence = silence;
+    }
+
+    /// Runs the plan and blocks until it has ended. An interrupt ends the wait, not the server's
+    /// operation.
+    ///
+    /// @throws IllegalArgumentException if the plan has obstacles
+    public PlanResult carryOut(Plan plan) {
+        var runner =
+                new MaintenanceRunner(
+                        ReleasedTasks.context(server),
+                        ReleasedForecasts.decode(plan),
+                        silence,
+                        _ -> {});
+        var result = runner.run().result();
+        var judged =
+                result.isDone() && result.instances().isEmpty()
+                        ? runner.check(result.ending())
+                        : result;
+        return new PlanResult(plan, judged.ending(), judged.instances());
+    }
+}

@@ -1,5 +1,0 @@
-/// One mechanism for each job that all modules have.
-@NullMarked
-package dev.pileus.base.internal;
-
-import org.jspecify.annotations.NullMarked;

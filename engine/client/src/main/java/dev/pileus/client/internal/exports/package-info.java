@@ -1,5 +1,0 @@
-/// The parts of an export whose caller reads the archive itself.
-@NullMarked
-package dev.pileus.client.internal.exports;
-
-import org.jspecify.annotations.NullMarked;

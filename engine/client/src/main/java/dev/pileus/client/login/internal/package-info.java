@@ -1,5 +1,0 @@
-/// Single sign-on with OpenID Connect: the device flow, the token store and refreshing.
-@NullMarked
-package dev.pileus.client.login.internal;
-
-import org.jspecify.annotations.NullMarked;

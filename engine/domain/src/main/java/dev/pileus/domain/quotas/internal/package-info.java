@@ -1,5 +1,0 @@
-/// Warnings about sizes of disks that their pool cannot enforce.
-@NullMarked
-package dev.pileus.domain.quotas.internal;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Keeps a record beside each instance's files, and rebuilds the database's rows from the pools.
-@NullMarked
-package dev.pileus.domain.recovery.internal;
-
-import org.jspecify.annotations.NullMarked;

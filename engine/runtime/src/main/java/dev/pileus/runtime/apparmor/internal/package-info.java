@@ -1,5 +1,0 @@
-/// AppArmor profiles for containers, and for the host programs that read untrusted input.
-@NullMarked
-package dev.pileus.runtime.apparmor.internal;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Performs harmless `mknod` and `setxattr` calls that the kernel denies to containers.
-@NullMarked
-package dev.pileus.runtime.seccomp.internal;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.pileus.base;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.pileus.trust.files;
-
-import org.jspecify.annotations.NullMarked;
