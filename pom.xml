@@ -55,9 +55,12 @@
     <bouncycastle.version>1.86</bouncycastle.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <commons-cli.version>1.11.0</commons-cli.version>
+    <commons-csv.version>1.14.1</commons-csv.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <controlsfx.version>11.2.4</controlsfx.version>
     <errorprone.version>2.50.0</errorprone.version>
     <ikonli.version>12.4.0</ikonli.version>
+    <ipaddress.version>5.6.2</ipaddress.version>
     <jackson.version>3.2.0</jackson.version>
     <javafx.version>27</javafx.version>
     <jetty.version>12.1.12</jetty.version>
@@ -85,6 +88,9 @@
     <sqlite.version>3.54.1.0</sqlite.version>
     <surefire.version>3.6.1</surefire.version>
     <testfx.version>4.0.18</testfx.version>
+    <xz.version>1.12</xz.version>
+    <zstd-jni.version>1.6.0-1</zstd-jni.version>
+    <zt-exec.version>1.13.0</zt-exec.version>
   </properties>
 
   <dependencyManagement>
@@ -220,6 +226,36 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-compress</artifactId>
         <version>${commons-compress.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-csv</artifactId>
+        <version>${commons-csv.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.luben</groupId>
+        <artifactId>zstd-jni</artifactId>
+        <version>${zstd-jni.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tukaani</groupId>
+        <artifactId>xz</artifactId>
+        <version>${xz.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.zeroturnaround</groupId>
+        <artifactId>zt-exec</artifactId>
+        <version>${zt-exec.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.seancfoley</groupId>
+        <artifactId>ipaddress</artifactId>
+        <version>${ipaddress.version}</version>
       </dependency>
       <dependency>
         <groupId>com.github.mwiede</groupId>

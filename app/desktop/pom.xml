@@ -93,6 +93,10 @@
       <artifactId>logback-classic</artifactId>
     </dependency>
     <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.pileus</groupId>
       <artifactId>pileus-testkit</artifactId>
       <scope>test</scope>
