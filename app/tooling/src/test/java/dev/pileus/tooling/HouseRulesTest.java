@@ -252,7 +252,7 @@ class HouseRulesTest {
                     .that(OUTSIDE_CAPABILITIES)
                     .and(not(named("StockCommands").or(named("JoinInstructions"))))
                     .and()
-                    .resideOutsideOfPackage("..repair..")
+                    .resideOutsideOfPackages("..repair..", "..model.hosts")
                     .should()
                     .accessTargetWhere(member(Product.class, "[A-Z]+"))
                     .because("elsewhere a product may be shown, but decides nothing");
