@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 /// Keeps the console's deletions inside the classes whose evidence the development docs record.
 @AnalyzeClasses(packages = "dev.pileus", importOptions = ImportOption.DoNotIncludeTests.class)
 class ConsoleDeletionRulesTest {
-    private static final Path PAGE = Path.of("../../engine/docs/development/deletions-console.md");
+    private static final Path PAGE = Path.of("../docs/development/deletions-console.md");
 
     private static final DescribedPredicate<JavaAccess<?>> DELETES_FILES =
             member(Files.class, "delete.*")

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /// for.
 class EngineDeletionRulesTest {
     private static final Path ENGINE = Path.of("../../engine");
-    private static final Path PAGE = ENGINE.resolve("docs/development/deletions-engine.md");
+    private static final Path PAGE = Path.of("../docs/development/deletions-engine.md");
     private static final List<String> MODULES =
             List.of("domain", "runtime", "server", "database", "cli", "cloud");
 

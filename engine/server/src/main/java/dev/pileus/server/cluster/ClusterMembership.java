@@ -30,7 +30,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Bootstraps, joins and leaves a cluster, one change at a time. See section 8.2 of
-/// `engine/docs/contract.md`.
+/// `app/docs/contract.md`.
 public final class ClusterMembership {
     private final ClusterPeers peers;
     private final Peers client;

@@ -17,7 +17,7 @@ import java.security.cert.CertificateException;
 import java.util.List;
 
 /// A client for the cluster that this server is joining, connected to the member named in the join
-/// request. Errors use the texts in section 8.3 of `engine/docs/contract.md`.
+/// request. Errors use the texts in section 8.3 of `app/docs/contract.md`.
 final class TargetCluster implements AutoCloseable {
     private final ClusterChange.Join join;
     private final ServerClient client;

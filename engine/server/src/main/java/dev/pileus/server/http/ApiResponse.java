@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The response of an API route. Documents are written as JSON in the envelope of section 1 of
-/// `engine/docs/contract.md`; lists are never null.
+/// `app/docs/contract.md`; lists are never null.
 public sealed interface ApiResponse {
     /// 200 with a document.
     ///

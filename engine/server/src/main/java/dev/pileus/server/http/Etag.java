@@ -4,7 +4,7 @@ import dev.pileus.api.ApiException;
 import dev.pileus.base.Sha256;
 
 /// Computes and checks ETags: the SHA-256 of the JSON of a document's editable fields. See section
-/// 1.3 of `engine/docs/contract.md`.
+/// 1.3 of `app/docs/contract.md`.
 final class Etag {
     private Etag() {}
 

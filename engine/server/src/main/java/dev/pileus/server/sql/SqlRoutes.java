@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Serves `/internal/sql`, which dumps a database or runs SQL on it for `incus admin sql` and the
-/// engine's `sql` command. See section 19.5 of `engine/docs/contract.md`.
+/// engine's `sql` command. See section 19.5 of `app/docs/contract.md`.
 public final class SqlRoutes implements Routes {
     private static final Logger LOG = LoggerFactory.getLogger(SqlRoutes.class);
     private static final String SQL = "/internal/sql";

@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.function.BiFunction;
 
 /// Serves `/1.0/instances/NAME/files?path=` and `/sftp`, which read and write an instance's files.
-/// See section 16.2 of `engine/docs/contract.md`.
+/// See section 16.2 of `app/docs/contract.md`.
 public final class FileRoutes implements Routes {
     private static final String FILES = "/1.0/instances/{name}/files";
     private static final String SFTP = "sftp";

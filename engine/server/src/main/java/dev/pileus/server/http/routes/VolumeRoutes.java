@@ -115,7 +115,7 @@ public final class VolumeRoutes implements Routes {
             case "" -> {
                 creation.create(pool, request.project(), wanted);
                 // Answers a volume creation with 200 instead of 201, as section 1 of
-                // `engine/docs/contract.md` requires.
+                // `app/docs/contract.md` requires.
                 yield ApiResponse.done();
             }
             case "copy" -> {
