@@ -71,7 +71,7 @@ class TextConsoleIT {
             cluster.client("exec", "web", "--", "sh", "-c", SHELL);
             assertShellAnswers(window);
             window.assertNothingCut("#instance-console");
-            if (window.image().capabilities().takesOverConsoles()) {
+            if (window.image().capabilities().instances().takesOverConsoles()) {
                 takeOver(window, server);
             }
 

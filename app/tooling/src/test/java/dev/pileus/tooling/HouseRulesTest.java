@@ -54,16 +54,12 @@ import org.kordamp.ikonli.javafx.FontIcon;
 class HouseRulesTest {
     private static final Path ROOT = Path.of("../..");
 
-    /// The console's classes but `Capabilities`, its internal part and its part for evacuations.
+    /// The console's classes but `Capabilities`, its parts and the rules of evacuations.
     private static final DescribedPredicate<JavaClass> OUTSIDE_CAPABILITIES =
             resideInAPackage("dev.pileus.model..")
                     .or(resideInAPackage("dev.pileus.desktop.."))
                     .or(resideInAPackage("dev.pileus.command.."))
-                    .and(
-                            not(
-                                    named("Capabilities")
-                                            .or(named("InternalCapabilities"))
-                                            .or(named("ServerRules"))));
+                    .and(not(named("server\\.\\w*Capabilities|ServerRules")));
 
     /// Fails for a module that the POM of this one does not depend on.
     @ArchTest

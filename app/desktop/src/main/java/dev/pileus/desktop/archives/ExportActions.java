@@ -90,7 +90,7 @@ public record ExportActions(
     }
 
     private boolean canExport() {
-        return context.image().capabilities().storesBackups();
+        return context.image().capabilities().archives().storesBackups();
     }
 
     private void export(Entity subject, boolean inUse) {

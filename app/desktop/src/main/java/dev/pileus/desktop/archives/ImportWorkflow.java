@@ -142,7 +142,7 @@ final class ImportWorkflow extends FormWorkflow {
                 && !(ofVolume
                         && image.definitions()
                                 .pool(pool.get())
-                                .filter(image.capabilities()::isShared)
+                                .filter(image.capabilities().storage()::isShared)
                                 .isPresent());
     }
 

@@ -58,7 +58,7 @@ record BackupActions(ClusterContext context, BackupBrowser browser, BackupJob jo
                                 Phrase.of("backups.do.selected"),
                                 MaterialDesignA.ARCHIVE_OUTLINE,
                                 subject ->
-                                        context.image().capabilities().storesBackups()
+                                        context.image().capabilities().archives().storesBackups()
                                                 && scope(subject).isPresent(),
                                 subject -> scope(subject).ifPresent(this::backUp))
                         .unless(subject ->

@@ -116,7 +116,7 @@ final class ImageWorkflow extends FormWorkflow {
                         .code("image-server", server, Phrase.verbatim(""))
                         .section(Phrase.of("definitions.image.name"))
                         .code("image-name", name, Phrase.verbatim("debian/12"));
-        if (image.capabilities().runsVirtualMachines()) {
+        if (image.capabilities().instances().runsVirtualMachines()) {
             ofServer.tick("image-machine", Phrase.of("definitions.image.machine"), machine);
         }
         var ofFile =

@@ -53,7 +53,7 @@ final class ProfileOrProjectWorkflow extends FormWorkflow {
         for (var feature : List.of("images", "profiles", "storage.volumes", "storage.buckets")) {
             features.put(feature, new SimpleBooleanProperty(true));
         }
-        if (!image.capabilities().hasBuckets()) {
+        if (!image.capabilities().storage().hasBuckets()) {
             features.remove("storage.buckets");
         }
         features.put("networks", new SimpleBooleanProperty(false));

@@ -171,7 +171,7 @@ final class VolumeTab {
                 image ->
                         Widgets.show(
                                 importing,
-                                image.capabilities().storesBackups()
+                                image.capabilities().archives().storesBackups()
                                         && ImportPlan.pools(image, true).contains(pool.name())));
         var page = DetailPage.of(bar, list, context.guarded(importing, "volume.import", pool));
         page.addEventHandler(KeyEvent.KEY_PRESSED, selection::handleKey);

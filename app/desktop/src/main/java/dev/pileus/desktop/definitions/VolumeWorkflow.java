@@ -151,7 +151,7 @@ final class VolumeWorkflow extends FormWorkflow {
                     .text("volume-size", size, Phrase.verbatim("10GiB"))
                     .note(() -> check(size, ByteSizes::isValid, "definitions.value.size"), size);
         }
-        if (kind == Kind.CREATE && image.capabilities().hasBlockVolumes()) {
+        if (kind == Kind.CREATE && image.capabilities().storage().hasBlockVolumes()) {
             form.section(Phrase.of("definitions.volume.content"))
                     .select(
                             "volume-content",

@@ -235,7 +235,7 @@ final class ConsoleTab {
     private void fail(Throwable failure, Consumer<IfInUse> again) {
         connected = false;
         if (InstanceConsole.isInUse(failure)
-                && context.image().capabilities().takesOverConsoles()) {
+                && context.image().capabilities().instances().takesOverConsoles()) {
             frame.offer(
                     Phrase.of("machines.console.inUse"),
                     "takeOver",
@@ -250,7 +250,7 @@ final class ConsoleTab {
     private void showScreenshot() {
         if (graphical.get()
                 && conditions.obstacle().isEmpty()
-                && context.image().capabilities().takesScreenshots()) {
+                && context.image().capabilities().instances().takesScreenshots()) {
             context.tasks()
                     .start(
                             "take a screenshot",

@@ -135,7 +135,7 @@ final class InstanceWorkflow extends FormWorkflow {
                 .text("instance-name", name, Phrase.verbatim("web-01"))
                 .note(this::nameNote, name, project);
         if (original.isEmpty()) {
-            if (cluster.capabilities().runsVirtualMachines()) {
+            if (cluster.capabilities().instances().runsVirtualMachines()) {
                 form.section(Phrase.of("instances.kind"))
                         .tick("instance-machine", Phrase.of("instances.machine"), machine);
             }

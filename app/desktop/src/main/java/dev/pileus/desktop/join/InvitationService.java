@@ -127,7 +127,7 @@ public final class InvitationService {
                 forgetIfAbandoned(placement.name(), image);
                 continue;
             }
-            boolean grouped = image.capabilities().hasClusterGroups();
+            boolean grouped = image.capabilities().placement().hasClusterGroups();
             switch (JoinPlacement.useFor(member.get().member(), grouped)) {
                 case LATER -> {
                     // Postpones assigning the new member's failure domain and groups until a later

@@ -312,7 +312,7 @@ final class JoinPages {
                         .filter(ClusterMember::isVoter)
                         .map(ClusterMember::failureDomain)
                         .toList();
-        return image.capabilities().spreadsVotersOnJoin()
+        return image.capabilities().cluster().spreadsVotersOnJoin()
                 && !voting.contains(domain)
                 && Set.copyOf(voting).size() < voting.size();
     }

@@ -205,7 +205,7 @@ final class OwnKeyInputs {
                 && review.server().scansOnlyWithConsent()
                 && image.definitions()
                         .pool(field.key.name())
-                        .filter(pool -> !image.capabilities().isShared(pool))
+                        .filter(pool -> !image.capabilities().storage().isShared(pool))
                         .isPresent();
     }
 

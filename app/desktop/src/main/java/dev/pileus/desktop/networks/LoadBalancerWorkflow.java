@@ -50,7 +50,7 @@ final class LoadBalancerWorkflow
     void fillContent(Form form) {
         backends.fill(form);
         ports.fill(form);
-        if (survey.image().capabilities().checksBackendHealth()) {
+        if (survey.image().capabilities().networks().checksBackendHealth()) {
             form.tick("balancer-checks", Phrase.of("networks.field.checks"), checks);
         }
     }

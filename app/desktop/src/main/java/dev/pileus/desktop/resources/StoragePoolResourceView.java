@@ -31,7 +31,8 @@ final class StoragePoolResourceView extends ResourceView<StoragePool> {
     private record Row(StoragePool pool, long used, long total, boolean partial, Fill fullest) {
         static Row of(StoragePool pool, ClusterImage image) {
             // Counts a shared pool once, since every member reports the same usage for it.
-            int counted = image.capabilities().isShared(pool) ? 1 : image.members().size();
+            int counted =
+                    image.capabilities().storage().isShared(pool) ? 1 : image.members().size();
             var usages =
                     image.members().stream()
                             .flatMap(member -> member.load().stream())
@@ -59,7 +60,7 @@ final class StoragePoolResourceView extends ResourceView<StoragePool> {
         }
 
         static Fill fullest(StoragePool pool, ClusterImage image) {
-            return image.capabilities().isShared(pool)
+            return image.capabilities().storage().isShared(pool)
                     ? UNKNOWN
                     : image.members().stream()
                             .flatMap(member ->

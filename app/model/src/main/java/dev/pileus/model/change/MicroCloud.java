@@ -3,7 +3,7 @@ package dev.pileus.model.change;
 import dev.pileus.api.Product;
 import dev.pileus.base.ShellWords;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.server.InternalCapabilities;
+import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -23,7 +23,7 @@ public final class MicroCloud {
     /// the setting from a migration or a restore.
     public static boolean manages(ClusterImage image) {
         var server = image.server();
-        return InternalCapabilities.runsUnderMicroCloud(server.product())
+        return Capabilities.runsUnderMicroCloud(server.product())
                 && !server.config().getOrDefault(KEY, "").isEmpty();
     }
 
@@ -70,7 +70,7 @@ public final class MicroCloud {
             return List.of(effect.withGrounds(List.of(Remark.caution("microcloud.separate"))));
         }
         boolean unknown = !image.isRead() || image.isRestricted();
-        return InternalCapabilities.runsUnderMicroCloud(product) && unknown
+        return Capabilities.runsUnderMicroCloud(product) && unknown
                 ? List.of(effect.certainIf(false))
                 : List.of();
     }

@@ -41,7 +41,7 @@ public final class PlacementKeys {
         var placement =
                 new PlacementGroups.Name(key.project(), source.setting(PlacementGroups.KEY));
         if (!placement.group().isEmpty()
-                && target.capabilities().hasPlacementGroups()
+                && target.capabilities().placement().hasPlacementGroups()
                 && PlacementGroups.rule(target, placement).isEmpty()) {
             effects.add(
                     Effect.of(

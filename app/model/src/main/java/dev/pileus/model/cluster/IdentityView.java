@@ -91,7 +91,7 @@ public record IdentityView(Extent extent, Optional<Set<Grant>> grants) {
         var method = server.authUserMethod();
         return !method.isEmpty()
                 && !method.equals("unix")
-                && Capabilities.of(server).hasIdentities();
+                && Capabilities.of(server).access().hasIdentities();
     }
 
     private static Extent extent(Set<String> granted) {

@@ -44,7 +44,7 @@ public sealed interface Opening {
         /// Returns whether the server may accept a trust password (LXD up to 5). Untrusted clients
         /// see the API extensions, but not the product or version.
         public boolean passwordMayHelp() {
-            return Capabilities.of(server).mayTakeTrustPassword();
+            return Capabilities.of(server).access().mayTakeTrustPassword();
         }
 
         /// Returns whether the server appears to be Incus rather than LXD, which selects the

@@ -33,12 +33,12 @@ public record DefinitionKeys(Kind kind, ConfigKeys told, ClusterImage image) {
     /// Returns the network types or storage drivers to offer; the first is the one to preselect.
     public List<String> types() {
         if (kind == Kind.NETWORK) {
-            return image.capabilities().hasOnlyBridges()
+            return image.capabilities().networks().hasOnlyBridges()
                     ? List.of("bridge")
                     : ConfigOptions.networkTypes(told);
         }
-        var local = image.capabilities().localStorageDrivers();
-        return image.capabilities().storageDrivers().stream()
+        var local = image.capabilities().storage().localStorageDrivers();
+        return image.capabilities().storage().storageDrivers().stream()
                 .sorted(Comparator.comparingInt(driver -> rank(local, driver)))
                 .toList();
     }
@@ -103,8 +103,10 @@ public record DefinitionKeys(Kind kind, ConfigKeys told, ClusterImage image) {
     private Stream<ConfigOption> all(String type) {
         var server = image.capabilities();
         return ConfigOptions.of(told, kind.command, type).stream()
-                .filter(option -> server.usesRsync() || !option.key().startsWith("rsync."))
-                .filter(option -> server.wipesPoolSources() || !option.key().equals("source.wipe"));
+                .filter(option ->
+                        server.storage().usesRsync() || !option.key().startsWith("rsync."))
+                .filter(option ->
+                        server.storage().wipesPoolSources() || !option.key().equals("source.wipe"));
     }
 
     private static int rank(List<String> order, String name) {

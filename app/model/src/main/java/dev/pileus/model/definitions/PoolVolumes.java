@@ -73,7 +73,7 @@ public record PoolVolumes(ServerApi server, ClusterImage image) {
     /// @throws ClientException if a request fails
     public List<StorageVolume> all(String pool) {
         var buckets =
-                image.capabilities().hasBuckets()
+                image.capabilities().storage().hasBuckets()
                         ? having("features.storage.buckets")
                                 .flatMap(project -> buckets(project, pool).stream())
                         : Stream.<StorageVolume>of();

@@ -74,7 +74,7 @@ public record VolumeChange(
                                 && image.members().size() > 1
                                 && VolumeMove.isPossibleOn(image.server());
                 case DETACH -> !volume.usedBy().isEmpty();
-                case RESIZE -> isWritable(volume) && image.capabilities().sizesVolumes();
+                case RESIZE -> isWritable(volume) && image.capabilities().storage().sizesVolumes();
                 case SNAPSHOT, REVERT, FORGET -> isWritable(volume);
                 default -> true;
             };
@@ -88,7 +88,7 @@ public record VolumeChange(
                             && isWritable(volume)
                             && image.definitions()
                                     .pool(pool)
-                                    .filter(image.capabilities()::sizesVolumes)
+                                    .filter(image.capabilities().storage()::sizesVolumes)
                                     .isPresent());
         }
 

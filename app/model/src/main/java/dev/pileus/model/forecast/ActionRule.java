@@ -126,7 +126,7 @@ public record ActionRule(
         if (text(disk, "source").isEmpty()
                 || definitions
                         .pool(text(disk, "pool"))
-                        .filter(capabilities::keepsVolumeUsersTogether)
+                        .filter(capabilities.storage()::keepsVolumeUsersTogether)
                         .isEmpty()) {
             return Optional.empty();
         }
@@ -178,7 +178,7 @@ public record ActionRule(
         var pool = text(disk, "pool");
         var known = definitions.pool(pool);
         if (known.isPresent()) {
-            return capabilities.isShared(known.get())
+            return capabilities.storage().isShared(known.get())
                     ? Optional.empty()
                     : tied(name, "disk", Reason.Tie.LOCAL_VOLUME);
         }

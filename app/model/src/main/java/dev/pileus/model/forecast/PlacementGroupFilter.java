@@ -24,7 +24,7 @@ public final class PlacementGroupFilter {
 
     public PlacementGroupFilter(ClusterImage image) {
         this.image = image;
-        supported = image.capabilities().hasPlacementGroups();
+        supported = image.capabilities().placement().hasPlacementGroups();
         if (supported) {
             image.instances().forEach(one -> count(one, one.location()));
         }

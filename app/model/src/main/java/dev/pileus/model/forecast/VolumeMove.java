@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 public record VolumeMove(String pool, StorageVolume volume, Optional<String> target) {
     /// Returns whether the server can copy volumes from one member to another.
     public static boolean isPossibleOn(Server server) {
-        return Capabilities.of(server).copiesVolumesBetweenMembers();
+        return Capabilities.of(server).storage().copiesVolumesBetweenMembers();
     }
 
     /// Spreads the volumes of one member evenly over the other online members, preferring those

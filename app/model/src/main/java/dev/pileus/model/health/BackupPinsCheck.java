@@ -14,7 +14,7 @@ final class BackupPinsCheck implements HealthCheck {
         if (!run.hasSeveralMembers()) {
             return;
         }
-        if (!run.image().capabilities().backupsPreventMoves()) {
+        if (!run.image().capabilities().instances().backupsPreventMoves()) {
             run.doesNotApply(Phrase.of("health.exempt.noBackups"));
             return;
         }

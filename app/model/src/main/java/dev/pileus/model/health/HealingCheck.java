@@ -15,7 +15,7 @@ final class HealingCheck implements HealthCheck {
             return;
         }
         var capabilities = run.image().capabilities();
-        if (!capabilities.healsMembers()) {
+        if (!capabilities.cluster().healsMembers()) {
             run.doesNotApply(Phrase.of("health.exempt.noHealing"));
             return;
         }
@@ -24,8 +24,9 @@ final class HealingCheck implements HealthCheck {
             return;
         }
         boolean shared =
-                run.image().definitions().pools().stream().anyMatch(capabilities::isShared);
-        if (shared && capabilities.fencesMembers()) {
+                run.image().definitions().pools().stream()
+                        .anyMatch(capabilities.storage()::isShared);
+        if (shared && capabilities.cluster().fencesMembers()) {
             return;
         }
         run.found(

@@ -31,7 +31,7 @@ final class PoolFullCheck implements HealthCheck {
                 continue;
             }
             var shared =
-                    run.image().capabilities().isShared(pool)
+                    run.image().capabilities().storage().isShared(pool)
                             ? members.stream()
                                     .flatMap(one -> usage(run, one, pool.name()).stream())
                                     .findFirst()

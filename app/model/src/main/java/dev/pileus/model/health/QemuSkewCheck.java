@@ -13,7 +13,7 @@ final class QemuSkewCheck implements HealthCheck {
         if (!run.hasSeveralMembers()) {
             return;
         }
-        if (!run.image().capabilities().runsVirtualMachines()) {
+        if (!run.image().capabilities().instances().runsVirtualMachines()) {
             run.doesNotApply(Phrase.of("health.exempt.noMachines"));
             return;
         }

@@ -14,7 +14,7 @@ final class VmNotLiveCheck implements HealthCheck {
     @Override
     public void run(CheckRun run) {
         for (var machine : machines(run)) {
-            if (run.image().capabilities().needsRestartToMigrateLive(machine)) {
+            if (run.image().capabilities().instances().needsRestartToMigrateLive(machine)) {
                 run.found(
                         Severity.WARNING,
                         machine,
@@ -44,7 +44,7 @@ final class VmNotLiveCheck implements HealthCheck {
     private static boolean conflicts(CheckRun run, Instance machine, Map<String, String> device) {
         return switch (device.getOrDefault("type", "")) {
             case "gpu", "pci", "usb", "infiniband" -> true;
-            case "tpm" -> !run.image().capabilities().migratesTpmState();
+            case "tpm" -> !run.image().capabilities().instances().migratesTpmState();
             case "nic" -> isPassedThrough(run, machine, device);
             case "disk" -> isLocal(run, device);
             default -> false;
@@ -74,7 +74,7 @@ final class VmNotLiveCheck implements HealthCheck {
                 && run.image()
                         .definitions()
                         .pool(pool)
-                        .filter(run.image().capabilities()::isShared)
+                        .filter(run.image().capabilities().storage()::isShared)
                         .isEmpty();
     }
 

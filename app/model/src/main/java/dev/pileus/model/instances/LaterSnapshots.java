@@ -10,7 +10,7 @@ import dev.pileus.model.change.Sources;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.UnreadPart.Part;
-import dev.pileus.model.cluster.server.InternalCapabilities;
+import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.cluster.ties.RootDisks;
 import dev.pileus.model.definitions.VolumeChange;
 import dev.pileus.model.request.ChangeRequest;
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /// @param volume a custom volume, or the root volume of an instance
 /// @param type `custom`, or the instance's type
 public record LaterSnapshots(
-        Entity.Volume volume, String type, String snapshot, InternalCapabilities capabilities)
+        Entity.Volume volume, String type, String snapshot, Capabilities capabilities)
         implements Need<LaterSnapshots.Found> {
 
     /// The snapshots in the way of a restore.
@@ -49,7 +49,7 @@ public record LaterSnapshots(
     /// Returns the need of a restore; empty for other requests, and if the pool keeps all
     /// snapshots.
     public static Optional<LaterSnapshots> of(ChangeRequest request, ClusterImage image) {
-        var server = new InternalCapabilities(image.server());
+        var server = image.capabilities();
         Optional<LaterSnapshots> need =
                 switch (request) {
                     case VolumeRequest.Revert(var volume, var name) ->
@@ -74,7 +74,7 @@ public record LaterSnapshots(
     private boolean mayApply(ClusterImage image) {
         return image.definitions()
                 .pool(volume.pool())
-                .map(pool -> capabilities.restoresNewestOnly(pool.driver()))
+                .map(pool -> capabilities.storage().restoresNewestOnly(pool.driver()))
                 .orElse(!volume.pool().isEmpty() && !image.isCurrent(Part.POOLS));
     }
 
@@ -85,7 +85,7 @@ public record LaterSnapshots(
 
     Found read(ServerApi server) {
         var pool = server.storagePools().get(volume.pool()).value();
-        if (!capabilities.restoresNewestOnly(pool.driver())) {
+        if (!capabilities.storage().restoresNewestOnly(pool.driver())) {
             return Found.NONE;
         }
         var ofInstance = isCustom() ? List.<InstanceSnapshot>of() : instanceSnapshots(server);

@@ -39,7 +39,8 @@ public sealed interface MembershipRequest extends PlanRequest, Need<MembershipPl
         }
 
         MemberUpdate placement(ClusterImage cluster) {
-            boolean usual = groups.isEmpty() && cluster.capabilities().hasClusterGroups();
+            boolean usual =
+                    groups.isEmpty() && cluster.capabilities().placement().hasClusterGroups();
             return new MemberUpdate(
                     List.of(),
                     failureDomain.isEmpty() ? ExpectedMember.DEFAULT : failureDomain,

@@ -123,7 +123,7 @@ public record ServerReview(
         private OwnKeys defaults() {
             var keys = former.map(MemberRecords::keys).orElse(OwnKeys.NONE);
             for (var pool : OwnKeys.pools(cluster)) {
-                if (cluster.capabilities().isShared(pool)) {
+                if (cluster.capabilities().storage().isShared(pool)) {
                     keys =
                             keys.with(
                                     Owner.POOL,

@@ -5,7 +5,6 @@ import dev.pileus.model.change.RefusedPlan;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.MemberImage;
-import dev.pileus.model.cluster.server.InternalCapabilities;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -42,7 +41,7 @@ public final class AbsentMembers {
                         .filter(name ->
                                 image.member(name).filter(MemberImage::isSilent).isPresent())
                         .toList();
-        return silent.isEmpty() || !new InternalCapabilities(image.server()).forwardsMemberEdits()
+        return silent.isEmpty() || !image.capabilities().cluster().forwardsMemberEdits()
                 ? List.of()
                 : List.of(
                         new Remark(
@@ -59,7 +58,7 @@ public final class AbsentMembers {
                         .map(MemberImage::name)
                         .toList();
         if (names.isEmpty()
-                || !new InternalCapabilities(image.server()).definesOnEachMemberInTurn()
+                || !image.capabilities().cluster().definesOnEachMemberInTurn()
                 || !draft.obstacles().isEmpty()) {
             return draft;
         }

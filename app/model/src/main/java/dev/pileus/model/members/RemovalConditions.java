@@ -6,7 +6,6 @@ import dev.pileus.api.StorageVolume;
 import dev.pileus.base.Sizes;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
-import dev.pileus.model.cluster.server.InternalCapabilities;
 import dev.pileus.model.cluster.state.Availability;
 import dev.pileus.model.cluster.state.MemberConfigs;
 import dev.pileus.model.forecast.VolumeMove;
@@ -42,7 +41,7 @@ public record RemovalConditions(
         moves.forEach(move -> volume(move).ifPresent(found::add));
         // Incus and LXD copy images before a removal only up to this number.
         if ("1".equals(image.server().config().get(REPLICAS))
-                && !new InternalCapabilities(image.server()).savesImagesOnRemoval()) {
+                && !image.capabilities().cluster().savesImagesOnRemoval()) {
             if (!image.definitions().tellsHolders()) {
                 found.add(new RemovalObstacle(Cause.UNLOCATED_IMAGES, member, "", REPLICAS));
             } else if (!images.isEmpty()) {
@@ -69,7 +68,7 @@ public record RemovalConditions(
                 move.target().flatMap(_ -> image.definitions().project(move.volume().project()));
         if (owner.filter(one -> isRestricted(one) && !one.name().equals(Project.DEFAULT))
                         .isPresent()
-                && !new InternalCapabilities(image.server()).movesRestrictedVolumes()) {
+                && !image.capabilities().storage().movesRestrictedVolumes()) {
             return owner.map(
                     one -> new RemovalObstacle(Cause.RESTRICTED, member, move.title(), one.name()));
         }

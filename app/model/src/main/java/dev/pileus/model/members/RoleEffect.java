@@ -49,7 +49,7 @@ public record RoleEffect(ClusterImage image, Map<String, List<String>> wanted) {
                         .flatMap(name -> image.member(name).stream())
                         .flatMap(member -> member.member().roles().stream())
                         .filter(role -> !role.isBlank() && !isOfDatabase(role));
-        return Stream.concat(image.capabilities().assignableRoles().stream(), held)
+        return Stream.concat(image.capabilities().cluster().assignableRoles().stream(), held)
                 .distinct()
                 .toList();
     }

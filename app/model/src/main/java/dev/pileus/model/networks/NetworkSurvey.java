@@ -105,7 +105,7 @@ public record NetworkSurvey(
         var checking =
                 balancers.on(network, image).stream()
                         .filter(one ->
-                                image.capabilities().tellsBackendHealth()
+                                image.capabilities().networks().tellsBackendHealth()
                                         && balancers.writable(one).checksHealth())
                         .map(balancers::subject);
         return new NetworkSurvey(

@@ -62,7 +62,8 @@ final class RepairEffects {
         }
         for (var pool : image.definitions().pools()) {
             for (var volume : LocalVolume.in(pool)) {
-                if (volume.member().equals(member) && !image.capabilities().isShared(pool)) {
+                if (volume.member().equals(member)
+                        && !image.capabilities().storage().isShared(pool)) {
                     var name = pool.name() + "/" + volume.name() + " · " + member;
                     effects.add(
                             givenUp(

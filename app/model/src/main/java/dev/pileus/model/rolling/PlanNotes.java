@@ -38,7 +38,7 @@ record PlanNotes(RollingRequest request, ClusterImage image, String socketMember
         if (healing > 0 && (job.updates() || job == Job.COMMAND_IN_PLACE)) {
             var after = Duration.ofSeconds(healing);
             texts.add(
-                    image.capabilities().fencesMembers()
+                    image.capabilities().cluster().fencesMembers()
                             ? Phrase.of("rollingrun.caution.healingFences", after)
                             : Phrase.of("rollingrun.caution.healing", after));
         }

@@ -85,12 +85,12 @@ final class RoleSimulation {
     }
 
     private Counts counts() {
-        if (image.capabilities().keepsVotersOdd()) {
+        if (image.capabilities().cluster().keepsVotersOdd()) {
             return withOddVoters();
         }
         boolean lacksRoles =
                 voters < maxVoters || standbys < maxStandbys || silentVoters + silentStandbys > 0;
-        boolean adjusts = lacksRoles || image.capabilities().demotesSurplusRoles();
+        boolean adjusts = lacksRoles || image.capabilities().cluster().demotesSurplusRoles();
         return adjusts && image.members().size() >= THREE
                 ? filledInOrder()
                 : new Counts(voters, standbys, silentVoters, silentStandbys);
@@ -173,7 +173,7 @@ final class RoleSimulation {
         return !has(member, MemberRole.DATABASE_CLIENT)
                 && (!hasControlPlane || has(member, MemberRole.CONTROL_PLANE))
                 && (!member.condition().inMaintenance()
-                        || image.capabilities().promotesEvacuated());
+                        || image.capabilities().cluster().promotesEvacuated());
     }
 
     private static boolean has(MemberImage member, String role) {

@@ -4,7 +4,6 @@ import dev.pileus.api.MemberStatus;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.UnreadPart;
-import dev.pileus.model.cluster.server.InternalCapabilities;
 import dev.pileus.model.settings.placement.ScriptletReview;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -69,9 +68,7 @@ public record SettingRisks(ClusterImage image, List<SettingChange> changes) {
     private Stream<Remark> caution(SettingChange change) {
         boolean expiresAnyway =
                 change.key().equals(ServerKeys.TRUST_TOKEN_EXPIRY)
-                        && !new InternalCapabilities(image.server())
-                                .defaultTrustTokenExpiry()
-                                .isEmpty();
+                        && !image.capabilities().access().defaultTrustTokenExpiry().isEmpty();
         return expiresAnyway ? Stream.empty() : KeyCautions.of(change).stream();
     }
 
@@ -119,15 +116,17 @@ public record SettingRisks(ClusterImage image, List<SettingChange> changes) {
 
     private Remark fencing() {
         var server = image.capabilities();
-        if (server.fencesMembers()) {
+        if (server.cluster().fencesMembers()) {
             return remark(Tone.NEUTRAL, "fences");
         }
-        return remark(Tone.CAUTION, server.pingsBeforeHealing() ? "pingOnly" : "noFencing");
+        return remark(
+                Tone.CAUTION, server.cluster().pingsBeforeHealing() ? "pingOnly" : "noFencing");
     }
 
     private boolean mayHaveSharedPool() {
         return !image.isCurrent(UnreadPart.Part.POOLS)
-                || image.definitions().pools().stream().anyMatch(image.capabilities()::isShared);
+                || image.definitions().pools().stream()
+                        .anyMatch(image.capabilities().storage()::isShared);
     }
 
     /// Returns what the number of image copies means for this cluster.
@@ -153,7 +152,7 @@ public record SettingRisks(ClusterImage image, List<SettingChange> changes) {
         }
         var moves =
                 Phrase.of(
-                        image.capabilities().rebalancesContainers()
+                        image.capabilities().placement().rebalancesContainers()
                                 ? "settings.risk.movesContainers"
                                 : "settings.risk.movesMachines");
         int minutes = number(ServerKeys.REBALANCE_INTERVAL);

@@ -88,7 +88,7 @@ record Exportable(ExportSource source, boolean isIso, Map<String, IdMap> shifts)
         var server = context.server();
         DownloadReader<ExportTree> reader = (content, _) -> read(content, context.stopped());
         try {
-            if (!isIso && Capabilities.of(server.server().get()).streamsExports()) {
+            if (!isIso && Capabilities.of(server.server().get()).archives().streamsExports()) {
                 return server.backups().stream(source, options, reader);
             }
             var name = "export-" + UUID.randomUUID();

@@ -4,7 +4,6 @@ import dev.pileus.api.Flags;
 import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.Effect;
-import dev.pileus.model.cluster.server.InternalCapabilities;
 import dev.pileus.model.instances.copies.DeviceFilters;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -53,8 +52,7 @@ record OccupantChecks(TransferSurvey survey, TransferFindings found) {
                 title);
         found.refuseIf(
                 survey.overwritten().isPresent()
-                        && new InternalCapabilities(survey.target().image().server())
-                                .updatesOnRefresh()
+                        && survey.target().image().capabilities().instances().updatesOnRefresh()
                         && survey.targetRules().dropsVolatileKeys(survey.lowLevelKey()),
                 "transfer.refresh.limits",
                 survey.lowLevelKey());

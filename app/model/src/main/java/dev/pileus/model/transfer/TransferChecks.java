@@ -11,7 +11,7 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.UnreadPart.Part;
-import dev.pileus.model.cluster.server.InternalCapabilities;
+import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.cluster.state.ShutdownLimit;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.status.DoubtTexts;
@@ -220,7 +220,9 @@ final class TransferChecks {
         boolean mayUseRsync =
                 survey.overwritten().isPresent()
                         && !instance.isVirtualMachine()
-                        && new InternalCapabilities(survey.source().server()).migratesWithRsync();
+                        && Capabilities.of(survey.source().server())
+                                .instances()
+                                .migratesWithRsync();
         if (survey.serversLoseMetadata() || mayUseRsync) {
             found.cautions().add(Remark.caution("transfer.move.rsync"));
         }

@@ -13,7 +13,7 @@ import dev.pileus.model.change.Sources;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.cluster.server.InternalCapabilities;
+import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.instances.copies.DeviceFilters;
 import dev.pileus.model.instances.move.RsyncLosses;
 import dev.pileus.model.resources.stored.Stored;
@@ -198,11 +198,12 @@ public record TransferSurvey(
     /// Returns the snapshots whose settings the target would refuse. Servers send them to each
     /// other as they are, so only an archive can translate them.
     List<String> foreignSnapshots() {
-        var older = new InternalCapabilities(target.image().server());
+        var older = target.image().capabilities();
         return original.snapshots().stream()
                 .filter(one ->
                         !translation.keys().keeps(one.config())
-                                || one.config().keySet().stream().anyMatch(older::lacksVolatileKey))
+                                || one.config().keySet().stream()
+                                        .anyMatch(older.instances()::lacksVolatileKey))
                 .map(InstanceSnapshot::name)
                 .toList();
     }
@@ -227,7 +228,7 @@ public record TransferSurvey(
     }
 
     boolean exportLosesAcls() {
-        return !new InternalCapabilities(source.server()).exportsShiftedAcls()
+        return !Capabilities.of(source.server()).archives().exportsShiftedAcls()
                 && Exportable.of(original).isShifted();
     }
 
@@ -289,7 +290,7 @@ public record TransferSurvey(
     boolean serversLoseMetadata() {
         var driver = target.image().definitions().pool(place().pool()).map(StoragePool::driver);
         return !instance().isVirtualMachine()
-                && new InternalCapabilities(source.server()).migratesWithRsync()
+                && Capabilities.of(source.server()).instances().migratesWithRsync()
                 && driver.filter(RsyncLosses.STREAMING::contains)
                         .filter(source.driver()::equals)
                         .isEmpty();

@@ -87,7 +87,8 @@ public record TransferTarget(
     /// shared.
     ImportTarget volumePlace(String project, String volume, String pool, String member) {
         var definitions = image.definitions();
-        boolean shared = definitions.pool(pool).filter(image.capabilities()::isShared).isPresent();
+        boolean shared =
+                definitions.pool(pool).filter(image.capabilities().storage()::isShared).isPresent();
         return new ImportTarget(
                 definitions.project(project).isEmpty()
                         ? project

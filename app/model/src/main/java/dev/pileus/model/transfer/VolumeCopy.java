@@ -45,7 +45,8 @@ record VolumeCopy(VolumeReading original, ImportTarget place) {
         if (ProjectRules.of(source, original.volume().project()).blocksExports()) {
             found.add(Remark.danger("transfer.rule.export", original.title()));
         }
-        if (Exportable.of(original).isIso() && !source.capabilities().exportsIsoVolumes()) {
+        if (Exportable.of(original).isIso()
+                && !source.capabilities().archives().exportsIsoVolumes()) {
             found.add(Remark.danger("transfer.volume.iso", original.title()));
         }
         if (original.mayLoseFiles(source.server())) {

@@ -8,7 +8,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Reads;
-import dev.pileus.model.cluster.server.InternalCapabilities;
+import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.instances.copies.DeviceFilters;
 import dev.pileus.model.text.Phrase;
 import java.util.Comparator;
@@ -94,7 +94,7 @@ record VolumeReading(String pool, StorageVolume volume, List<String> snapshots) 
     /// Returns whether an export may lack files, which no comparison of exports would notice.
     boolean mayLoseFiles(Server server) {
         return volume.contentType().equals(StorageVolume.FILESYSTEM)
-                && new InternalCapabilities(server).exportSkipsVolumeFiles();
+                && Capabilities.of(server).archives().exportSkipsVolumeFiles();
     }
 
     Entity.Volume entity() {

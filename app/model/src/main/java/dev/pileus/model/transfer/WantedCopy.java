@@ -5,7 +5,6 @@ import dev.pileus.api.InstanceSource;
 import dev.pileus.api.InstanceUpdate;
 import dev.pileus.api.NewInstance;
 import dev.pileus.model.archives.twins.AutostartHold;
-import dev.pileus.model.cluster.server.InternalCapabilities;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +26,7 @@ record WantedCopy(TransferSurvey survey) {
     /// an update, so it has the earlier copy's volatile keys, and its marker in case the refresh is
     /// interrupted.
     NewInstance definition() {
-        var applies = new InternalCapabilities(survey.target().image().server()).updatesOnRefresh();
+        var applies = survey.target().image().capabilities().instances().updatesOnRefresh();
         var earlier = survey.overwritten().filter(_ -> applies).map(InstanceReading::instance);
         var original = survey.instance();
         return new NewInstance(

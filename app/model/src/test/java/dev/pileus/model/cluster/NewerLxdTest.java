@@ -178,7 +178,7 @@ class NewerLxdTest {
 
     @Test
     void controlPlaneReplacesEventHub() {
-        assertThat(Capabilities.of(source.server()).assignableRoles())
+        assertThat(Capabilities.of(source.server()).cluster().assignableRoles())
                 .containsExactly(
                         release == Release.LXD_6_9 ? "control-plane" : "event-hub", "ovn-chassis");
     }

@@ -44,6 +44,6 @@ class MachineEvacuationTest {
 
         assertThat(image.instances())
                 .hasSize(1)
-                .noneMatch(image.capabilities()::needsRestartToMigrateLive);
+                .noneMatch(image.capabilities().instances()::needsRestartToMigrateLive);
     }
 }

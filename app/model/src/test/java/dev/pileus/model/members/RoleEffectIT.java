@@ -18,7 +18,7 @@ class RoleEffectIT {
     void incusAcceptsTheOfferedRolesButNotOnlyClients(
             @OwnCluster({"m1", "m2"}) IncusCluster incus) {
         try (var client = Peers.overSocket(incus, "m1")) {
-            var roles = Capabilities.of(client.server().get()).assignableRoles();
+            var roles = Capabilities.of(client.server().get()).cluster().assignableRoles();
             incus.client("cluster", "role", "add", "m2", String.join(",", roles));
 
             assertThat(incus.clusterMember("m2").roles())

@@ -116,7 +116,7 @@ class EngineDriversIT {
                         console.image()
                                 .definitions()
                                 .pool("default")
-                                .filter(console.image().capabilities()::sizesVolumes))
+                                .filter(console.image().capabilities().storage()::sizesVolumes))
                 .isEmpty();
         assertThat(keys(console, Kind.POOL).perMember("btrfs"))
                 .map(ConfigOptions.ConfigOption::key)
@@ -178,7 +178,7 @@ class EngineDriversIT {
         sizesAVolume(console, "files", "");
         var image = console.image();
         assertThat(image.definitions().pools())
-                .filteredOn(image.capabilities()::isShared)
+                .filteredOn(image.capabilities().storage()::isShared)
                 .map(StoragePool::name)
                 .containsExactlyInAnyOrder("remote", "files");
         assertThat(ImportPlan.pools(image, false))

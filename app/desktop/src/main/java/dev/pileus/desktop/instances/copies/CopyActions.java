@@ -13,7 +13,7 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Subject;
-import dev.pileus.model.cluster.server.Capabilities;
+import dev.pileus.model.cluster.server.InstanceCapabilities;
 import dev.pileus.model.instances.copies.CopyRequest;
 import dev.pileus.model.instances.copies.MoveLosses;
 import dev.pileus.model.instances.copies.PoolMove;
@@ -69,7 +69,9 @@ public final class CopyActions {
                                 this::moveToPool)
                         .in(Action.Section.TRANSFER)
                         .unless(one ->
-                                lacks(Capabilities::movesBetweenPools, "copies.pool.unsupported")
+                                lacks(
+                                                InstanceCapabilities::movesBetweenPools,
+                                                "copies.pool.unsupported")
                                         .or(() ->
                                                 lacksTargets(
                                                         one,
@@ -84,7 +86,7 @@ public final class CopyActions {
                         .in(Action.Section.TRANSFER)
                         .unless(one ->
                                 lacks(
-                                                Capabilities::movesBetweenProjects,
+                                                InstanceCapabilities::movesBetweenProjects,
                                                 "copies.project.unsupported")
                                         .or(() ->
                                                 lacksTargets(
@@ -99,7 +101,7 @@ public final class CopyActions {
                                 this::rebuild)
                         .unless(_ ->
                                 lacks(
-                                        Capabilities::rebuildsInstances,
+                                        InstanceCapabilities::rebuildsInstances,
                                         "copies.rebuild.unsupported"))
                         .needs(Right.EDIT)
                         .dangerous());
@@ -114,8 +116,8 @@ public final class CopyActions {
                 selection -> context.instance(selection).ifPresent(run));
     }
 
-    private Optional<Phrase> lacks(Predicate<Capabilities> ability, String reason) {
-        return ability.test(context.image().capabilities())
+    private Optional<Phrase> lacks(Predicate<InstanceCapabilities> ability, String reason) {
+        return ability.test(context.image().capabilities().instances())
                 ? Optional.empty()
                 : Optional.of(Phrase.of(reason));
     }

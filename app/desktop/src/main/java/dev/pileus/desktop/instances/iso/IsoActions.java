@@ -36,7 +36,7 @@ public record IsoActions(ClusterContext context) {
                                                 "",
                                                 ""))
                         .unless(_ ->
-                                context.image().capabilities().storesIsoFiles()
+                                context.image().capabilities().storage().storesIsoFiles()
                                         ? Optional.empty()
                                         : Optional.of(Phrase.of("machines.upload.unsupported"))));
         context.offer(
@@ -53,7 +53,7 @@ public record IsoActions(ClusterContext context) {
     private boolean offersUpload(Subject subject) {
         var image = context.image();
         return image.isRead()
-                && image.capabilities().runsVirtualMachines()
+                && image.capabilities().instances().runsVirtualMachines()
                 && (subject instanceof Entity.Console
                         || (subject instanceof Entity.StoragePool(var pool)
                                 && IsoVolumes.pools(image).contains(pool)));

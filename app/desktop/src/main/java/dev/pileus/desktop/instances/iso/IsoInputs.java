@@ -56,7 +56,9 @@ public final class IsoInputs {
                                             () -> IsoVolumes.list(context.server(), project, image),
                                             found,
                                             failed);
-            return image.capabilities().storesIsoFiles() ? Optional.of(lister) : Optional.empty();
+            return image.capabilities().storage().storesIsoFiles()
+                    ? Optional.of(lister)
+                    : Optional.empty();
         }
     }
 

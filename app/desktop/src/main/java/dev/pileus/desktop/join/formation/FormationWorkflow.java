@@ -88,7 +88,8 @@ final class FormationWorkflow extends FormWorkflow {
 
     /// Returns the supported local storage drivers, the preferred one first, and a "none" entry.
     private List<String> drivers() {
-        var drivers = new ArrayList<>(Capabilities.of(present.server()).localStorageDrivers());
+        var drivers =
+                new ArrayList<>(Capabilities.of(present.server()).storage().localStorageDrivers());
         drivers.add(NONE);
         return drivers;
     }

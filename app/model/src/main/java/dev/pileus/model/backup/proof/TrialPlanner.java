@@ -220,7 +220,10 @@ record TrialPlanner(
     private ImportTarget place(BackupItem volume, int index, ImportTarget user) {
         var pool = pool(volume.pool());
         boolean shared =
-                image.definitions().pool(pool).filter(image.capabilities()::isShared).isPresent();
+                image.definitions()
+                        .pool(pool)
+                        .filter(image.capabilities().storage()::isShared)
+                        .isPresent();
         return new ImportTarget(
                 project.name(), project.volume(index), pool, shared ? "" : user.member());
     }

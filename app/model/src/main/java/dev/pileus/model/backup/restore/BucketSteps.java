@@ -32,7 +32,7 @@ record BucketSteps(
             fidelity.addRestored(item);
         } else if (earlier.isPresent()) {
             draft.omit(object.title(), Phrase.of("restore.bucket.unconfirmed"));
-        } else if (!survey.image().capabilities().exportsBuckets()) {
+        } else if (!survey.image().capabilities().archives().exportsBuckets()) {
             draft.omit(object.title(), Phrase.of("restore.bucket.unsupported"));
         } else if (exists(target)) {
             draft.omit(object.title(), Phrase.of("restore.item.exists"));

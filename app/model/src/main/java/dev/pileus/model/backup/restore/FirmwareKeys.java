@@ -2,7 +2,7 @@ package dev.pileus.model.backup.restore;
 
 import dev.pileus.api.Flags;
 import dev.pileus.api.Server;
-import dev.pileus.model.cluster.server.InternalCapabilities;
+import dev.pileus.model.cluster.server.Capabilities;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,11 +21,11 @@ public enum FirmwareKeys {
     private static final String CSM = "security.csm";
 
     static FirmwareKeys of(Server server) {
-        var capabilities = new InternalCapabilities(server);
-        if (capabilities.hasBootMode()) {
+        var capabilities = Capabilities.of(server);
+        if (capabilities.instances().hasBootMode()) {
             return BOOT_MODE;
         }
-        return capabilities.hasCsm() ? SWITCHES : SECURE_BOOT_ONLY;
+        return capabilities.instances().hasCsm() ? SWITCHES : SECURE_BOOT_ONLY;
     }
 
     boolean lacks(String key) {

@@ -3,7 +3,7 @@ package dev.pileus.model.backup.restore;
 import dev.pileus.api.Flags;
 import dev.pileus.api.StoragePool;
 import dev.pileus.base.Sizes;
-import dev.pileus.model.cluster.server.InternalCapabilities;
+import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.ArrayList;
@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Predicts whether a pool can unpack an archive, where that needs more than the data had.
-public record ImportLimits(InternalCapabilities server, StoragePool pool) {
+public record ImportLimits(Capabilities server, StoragePool pool) {
     /// How many times its size an archive is assumed to need at most when it is unpacked.
     private static final int EXPANSION = 3;
 
@@ -38,7 +38,7 @@ public record ImportLimits(InternalCapabilities server, StoragePool pool) {
     boolean storesEveryByte(boolean isBlock) {
         boolean compresses =
                 pool.driver().equals("zfs") || setting("btrfs.mount_options").contains("compress");
-        return !compresses && (!isBlock || server.importsZeros());
+        return !compresses && (!isBlock || server.archives().importsZeros());
     }
 
     /// Checks an instance; a remark with the tone `DANGER` is an obstacle.
@@ -56,7 +56,7 @@ public record ImportLimits(InternalCapabilities server, StoragePool pool) {
                     .forEach(root -> quota(title, root.keys(), content).ifPresent(found::add));
             volumeSize(title, content).ifPresent(found::add);
         } else if (content.stateful() && !pool.driver().equals("dir")) {
-            var limit = server.importedStateSize();
+            var limit = server.archives().importedStateSize();
             found.add(Remark.caution("restore.check.memory", title, limit, pool.name()));
         }
         return found;
@@ -82,7 +82,7 @@ public record ImportLimits(InternalCapabilities server, StoragePool pool) {
     private Optional<Remark> volumeSize(String title, Content content) {
         var size = setting("volume.size").isEmpty() ? LXD_VOLUME_SIZE : setting("volume.size");
         long limit = Sizes.parseBytes(size).orElse(Long.MAX_VALUE);
-        if (!server.importsIntoDefaultSize()
+        if (!server.archives().importsIntoDefaultSize()
                 || !BLOCK_DRIVERS.contains(pool.driver())
                 || content.most() <= limit) {
             return Optional.empty();

@@ -2,7 +2,6 @@ package dev.pileus.model.backup.restore;
 
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.server.InternalCapabilities;
 import dev.pileus.model.instances.forms.FormKey;
 import dev.pileus.model.instances.forms.KeyMetadata;
 import dev.pileus.model.settings.KeyTemplates;
@@ -60,7 +59,9 @@ public record KeyTranslation(
                     metadata.keys(entity).stream().map(FormKey::name).collect(Collectors.toSet()));
         }
         return new KeyTranslation(
-                known, image.capabilities().guestApiName(), FirmwareKeys.of(image.server()));
+                known,
+                image.capabilities().instances().guestApiName(),
+                FirmwareKeys.of(image.server()));
     }
 
     /// Works as [#read] for what comes from another product. Between versions of LXD, which add and
@@ -71,7 +72,7 @@ public record KeyTranslation(
         if (!product.equals(target.server())) {
             return read(server, image);
         }
-        if (!new InternalCapabilities(image.server()).changesInstanceKeys()
+        if (!image.capabilities().instances().changesInstanceKeys()
                 || version.equals(target.serverVersion())) {
             return NONE;
         }

@@ -88,7 +88,7 @@ record MappingDefaults(RestoreScope scope, ClusterImage image) {
 
     /// Returns whether a pool can be created without naming any storage.
     static boolean isCreatable(StoragePool pool, ClusterImage image) {
-        return image.capabilities().localStorageDrivers().contains(pool.driver());
+        return image.capabilities().storage().localStorageDrivers().contains(pool.driver());
     }
 
     /// Prefers a pool that was set up with the target to a new one on the system disk.

@@ -67,7 +67,7 @@ record MemberSettingSteps(
 
     private void add(ClusterMember old, ClusterMember present) {
         var name = present.serverName();
-        var assignable = image.capabilities().assignableRoles();
+        var assignable = image.capabilities().cluster().assignableRoles();
         var config = new TreeMap<>(old.config());
         config.keySet().removeIf(ServerKeySteps::isMark);
         var wanted =

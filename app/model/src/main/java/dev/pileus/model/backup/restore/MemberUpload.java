@@ -48,7 +48,7 @@ public enum MemberUpload {
         var told = ArchiveTransfer.receiver(server, member).server().get();
         if (member.isEmpty()
                 || member.equals(told.environment().serverName())
-                || Capabilities.of(told).importsOnTarget()) {
+                || Capabilities.of(told).archives().importsOnTarget()) {
             return DIRECT;
         }
         if (server.firstEndpoint() instanceof Endpoint.Https || !admitsCertificate(told)) {

@@ -102,13 +102,13 @@ record ProjectAdmission(Project project) {
         boolean limited =
                 project.config().keySet().stream().anyMatch(key -> key.startsWith("limits."));
         var lowLevel = lowLevel(source.isVirtualMachine());
-        if (server.restrictsImportedVolatileKeys()
+        if (server.archives().restrictsImportedVolatileKeys()
                 && (limited || isRestricted())
                 && !allows(lowLevel)) {
             return Optional.of(Remark.caution("restore.check.volatile", project.name(), lowLevel));
         }
         return Optional.of(Remark.caution("restore.check.twice", project.name()))
-                .filter(_ -> limited && server.countsImportsTwice());
+                .filter(_ -> limited && server.archives().countsImportsTwice());
     }
 
     private boolean needsPermission(DeviceReferences device) {

@@ -6,7 +6,6 @@ import dev.pileus.model.backup.store.BackupOmission;
 import dev.pileus.model.backup.store.Capture;
 import dev.pileus.model.backup.store.StoredBackup;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.server.InternalCapabilities;
 import dev.pileus.model.text.Remark;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -112,8 +111,7 @@ final class RestoreFidelity {
 
     private void addInstance(BackupItem item, ImportTarget target, ArchiveSnapshots snapshots) {
         var title = target.key().title();
-        if (snapshots.expiring()
-                && !new InternalCapabilities(image.server()).importsSnapshotExpiry()) {
+        if (snapshots.expiring() && !image.capabilities().archives().importsSnapshotExpiry()) {
             name(notes, "restore.differs.expiry", title);
         }
         var way = ways.computeIfAbsent(target.member(), probe);

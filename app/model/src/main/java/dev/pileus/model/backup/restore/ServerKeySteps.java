@@ -4,7 +4,6 @@ import dev.pileus.client.SettingRules;
 import dev.pileus.model.backup.restore.RestoreDraft.Phase;
 import dev.pileus.model.backup.store.SavedSettings;
 import dev.pileus.model.change.StepPlan.Step;
-import dev.pileus.model.cluster.server.InternalCapabilities;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.settings.SecretValues;
 import dev.pileus.model.settings.ServerKeys;
@@ -112,8 +111,7 @@ record ServerKeySteps(
         }
         if (key.equals(ServerKeys.OFFLINE_THRESHOLD)
                 && !target.image().cluster().enabled()
-                && new InternalCapabilities(target.image().server())
-                        .needsClusterForOfflineThreshold()) {
+                && target.image().capabilities().cluster().needsClusterForOfflineThreshold()) {
             return Optional.of(Left.STANDALONE);
         }
         return Optional.of(Left.VOLUME)

@@ -13,7 +13,6 @@ import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.MemberImage;
-import dev.pileus.model.cluster.server.InternalCapabilities;
 import dev.pileus.model.cluster.state.Availability;
 import dev.pileus.model.definitions.PoolVolumes;
 import dev.pileus.model.definitions.VolumeChange;
@@ -112,7 +111,10 @@ public final class TargetCheck {
 
     static boolean isPerMember(ClusterImage image, ClusterDefinitions definitions, String pool) {
         return !image.members().isEmpty()
-                && definitions.pool(pool).filter(image.capabilities()::isShared).isEmpty();
+                && definitions
+                        .pool(pool)
+                        .filter(image.capabilities().storage()::isShared)
+                        .isEmpty();
     }
 
     static boolean isObstacle(Remark remark) {
@@ -193,7 +195,7 @@ public final class TargetCheck {
         if (volumes.contains(volume)) {
             found.add(Remark.danger("definitions.name.taken", target.name()));
         }
-        if (!source.hasFiles() && !image.capabilities().hasBlockVolumes()) {
+        if (!source.hasFiles() && !image.capabilities().storage().hasBlockVolumes()) {
             found.add(Remark.danger("restore.check.block"));
         }
         if (source.contentType().equals(StorageVolume.ISO) && !target.nameFitsHeader()) {
@@ -237,7 +239,7 @@ public final class TargetCheck {
     private Optional<ImportLimits> limits(ImportTarget target) {
         return definitions
                 .pool(target.pool())
-                .map(pool -> new ImportLimits(new InternalCapabilities(image.server()), pool));
+                .map(pool -> new ImportLimits(image.capabilities(), pool));
     }
 
     private Need need(ImportTarget target, boolean isBlock, long bytes, Content content) {
@@ -320,7 +322,7 @@ public final class TargetCheck {
                                                         .equals("Instance type not operational")
                                                 && !one.status().equals("resolved"));
         if (source.isVirtualMachine()
-                && (lacksQemu || !image.capabilities().runsVirtualMachines())) {
+                && (lacksQemu || !image.capabilities().instances().runsVirtualMachines())) {
             found.add(Remark.danger("plan.start.qemu"));
         }
     }

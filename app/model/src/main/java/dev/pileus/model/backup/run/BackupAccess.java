@@ -7,7 +7,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.backup.store.BackupItem;
 import dev.pileus.model.backup.store.BackupOmission.Reason;
 import dev.pileus.model.cluster.IdentityView;
-import dev.pileus.model.cluster.server.InternalCapabilities;
+import dev.pileus.model.cluster.server.Capabilities;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -87,7 +87,7 @@ final class BackupAccess {
             Server server, ScopeContents inventory, boolean hidden) {
         boolean byProject =
                 Set.of("", "tls").contains(server.authUserMethod())
-                        && !new InternalCapabilities(server).hasAuthorizationScriptlet();
+                        && !Capabilities.of(server).access().hasAuthorizationScriptlet();
         return project -> hidden && !(byProject && inventory.hasProject(project));
     }
 }

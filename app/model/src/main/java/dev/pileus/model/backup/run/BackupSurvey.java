@@ -18,7 +18,6 @@ import dev.pileus.model.backup.store.BackupScope;
 import dev.pileus.model.backup.store.SavedSettings;
 import dev.pileus.model.cluster.Reads;
 import dev.pileus.model.cluster.server.Capabilities;
-import dev.pileus.model.cluster.server.InternalCapabilities;
 import dev.pileus.model.cluster.state.ClusterKeys;
 import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.text.Phrase;
@@ -103,7 +102,7 @@ record BackupSurvey(
                 .unusedSharedVolumes()
                 .forEach(one -> reads.omit(Reason.SHARED_VOLUME, one.label(), ""));
         omitHostDisks(inventory, reads);
-        if (new InternalCapabilities(server).exportSkipsVolumeFiles()) {
+        if (Capabilities.of(server).archives().exportSkipsVolumeFiles()) {
             new SkippedFiles(api, reads).omit(candidates, inventory);
         }
         return new BackupSurvey(
@@ -138,7 +137,7 @@ record BackupSurvey(
 
     private static Optional<Reason> hindrance(
             BackupCandidate one, Server server, Map<String, Map<String, String>> reachable) {
-        if (one.isIso() && !Capabilities.of(server).exportsIsoVolumes()) {
+        if (one.isIso() && !Capabilities.of(server).archives().exportsIsoVolumes()) {
             return Optional.of(Reason.ISO);
         }
         if (one.isBare() || !(one.member().isEmpty() || reachable.containsKey(one.member()))) {
@@ -171,7 +170,7 @@ record BackupSurvey(
     /// gzip qualifies: a failure shows only inside the tarball, and Incus never ends an
     /// uncompressed export whose client has gone.
     boolean streams(ArchiveFormat format) {
-        return format == ArchiveFormat.GZIP && Capabilities.of(server).streamsExports();
+        return format == ArchiveFormat.GZIP && Capabilities.of(server).archives().streamsExports();
     }
 
     /// Returns the size of the images, of which one that several projects have is stored once.

@@ -66,7 +66,7 @@ final class Buckets {
         if (Flags.isOn(bucket.config().getOrDefault(SKIP_KEY, ofPool))) {
             return Optional.of(Reason.BUCKET);
         }
-        return Capabilities.of(server).exportsBuckets()
+        return Capabilities.of(server).archives().exportsBuckets()
                 ? Optional.empty()
                 : Optional.of(Reason.UNEXPORTABLE);
     }

@@ -45,7 +45,7 @@ record DefinitionReader(ServerApi api, BackupSurvey survey, SurveyReads reads) {
                                 list(List.of("networks"), owner, Network.class)
                                         .filter(Network::managed));
         var groups =
-                survey.members().isEmpty() || !capabilities().hasClusterGroups()
+                survey.members().isEmpty() || !capabilities().placement().hasClusterGroups()
                         ? List.<ClusterGroup>of()
                         : readShared("cluster/groups", api.groups()::list).orElse(List.of());
         var ofNetworks = Reads.each(networks, this::below);
@@ -183,7 +183,7 @@ record DefinitionReader(ServerApi api, BackupSurvey survey, SurveyReads reads) {
     }
 
     private Stream<Resource> placementGroups(Project project) {
-        return capabilities().hasPlacementGroups() && !survey.members().isEmpty()
+        return capabilities().placement().hasPlacementGroups() && !survey.members().isEmpty()
                 ? entries(List.of("placement-groups"), project.name())
                 : Stream.empty();
     }

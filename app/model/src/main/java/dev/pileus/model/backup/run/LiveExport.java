@@ -52,7 +52,8 @@ public record LiveExport(
                     subject instanceof Entity.Volume
                             || image.instancesOf(subject).stream().anyMatch(Instance::isUp);
             return Optional.of(new Planning(subject, file))
-                    .filter(_ -> mayBeWritten && !image.capabilities().exportsOneMoment());
+                    .filter(_ ->
+                            mayBeWritten && !image.capabilities().archives().exportsOneMoment());
         }
 
         @Override

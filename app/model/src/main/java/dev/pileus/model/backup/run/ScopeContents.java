@@ -58,7 +58,7 @@ record ScopeContents(
                                 pools.stream()
                                         .flatMap(pool -> volumes(api, owner, pool.name(), reads)));
         var buckets =
-                Capabilities.of(server).hasBuckets()
+                Capabilities.of(server).storage().hasBuckets()
                         ? Reads.each(
                                 owners(projects, scope, "features.storage.buckets"),
                                 owner -> Buckets.list(api, owner, pools, scope, reads))

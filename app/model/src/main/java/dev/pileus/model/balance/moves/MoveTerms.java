@@ -93,7 +93,7 @@ public final class MoveTerms {
         return instance.isUp()
                 && (!instance.isVirtualMachine()
                         || !Flags.isOn(instance.setting("migration.stateful"))
-                        || image.capabilities().needsRestartToMigrateLive(instance));
+                        || image.capabilities().instances().needsRestartToMigrateLive(instance));
     }
 
     /// Returns a member's memory; empty if it is unknown.

@@ -149,7 +149,9 @@ public final class ClientSource implements ClusterSource {
         return explained(() ->
                 AccessList.of(
                         api.certificates().list(),
-                        capabilities().hasIdentities() ? api.server().identities() : List.of()));
+                        capabilities().access().hasIdentities()
+                                ? api.server().identities()
+                                : List.of()));
     }
 
     @Override

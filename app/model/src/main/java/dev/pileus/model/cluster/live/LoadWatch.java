@@ -14,7 +14,7 @@ import dev.pileus.model.cluster.MemberReport;
 import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.Trouble.TroubleException;
 import dev.pileus.model.cluster.UnreadPart;
-import dev.pileus.model.cluster.server.InternalCapabilities;
+import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.cluster.state.MemoryReading;
 import java.net.HttpURLConnection;
 import java.time.Duration;
@@ -233,13 +233,14 @@ public final class LoadWatch {
             state = state(name);
         } catch (TroubleException slow) {
             var image = holder.image();
-            if (image.definitions().pools().stream().noneMatch(image.capabilities()::isShared)) {
+            if (image.definitions().pools().stream()
+                    .noneMatch(image.capabilities().storage()::isShared)) {
                 throw slow;
             }
             // The state includes the usage of each pool, and so waits for a slow or hung Ceph.
             return ofHardware(
                     resources(name, Optional.empty()),
-                    pools(name, pool -> !image.capabilities().isShared(pool)));
+                    pools(name, pool -> !image.capabilities().storage().isShared(pool)));
         }
         var reading =
                 state.isEmpty()
@@ -305,8 +306,8 @@ public final class LoadWatch {
         return reading.current(suspect);
     }
 
-    private InternalCapabilities capabilities() {
-        return new InternalCapabilities(holder.image().server());
+    private Capabilities capabilities() {
+        return holder.image().capabilities();
     }
 
     /// Builds a member's load from its state and its resources.

@@ -7,7 +7,7 @@ import dev.pileus.model.cluster.ClusterImageDraft;
 import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.Trouble.TroubleException;
 import dev.pileus.model.cluster.UnreadPart.Part;
-import dev.pileus.model.cluster.server.InternalCapabilities;
+import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.cluster.state.ClusterKeys;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -28,7 +28,7 @@ final class PartReads {
                 yield draft -> {
                     draft.server(keys.server());
                     draft.cluster(cluster);
-                    if (new InternalCapabilities(keys.server()).mayMissClusterKeys()) {
+                    if (Capabilities.of(keys.server()).cluster().mayMissClusterKeys()) {
                         draft.observe(new ClusterKeys.Observed(keys.known()));
                     }
                 };

@@ -10,7 +10,6 @@ import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.ParallelReads;
 import dev.pileus.model.cluster.Reads;
 import dev.pileus.model.cluster.UnreadPart.Part;
-import dev.pileus.model.cluster.server.InternalCapabilities;
 import dev.pileus.model.cluster.state.Availability.Item;
 import dev.pileus.model.cluster.state.Availability.Kind;
 import dev.pileus.model.cluster.state.Availability.State;
@@ -127,8 +126,7 @@ public final class AvailabilityObserver implements ApiObserver {
     }
 
     private static Stream<Item> bridgesInUse(ClusterImage image) {
-        if (image.isRestricted()
-                || new InternalCapabilities(image.server()).createsBridgesOnStart()) {
+        if (image.isRestricted() || image.capabilities().networks().createsBridgesOnStart()) {
             return Stream.empty();
         }
         var bridges =

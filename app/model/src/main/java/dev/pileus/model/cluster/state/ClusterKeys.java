@@ -8,7 +8,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.client.Timeouts;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Observations;
-import dev.pileus.model.cluster.server.InternalCapabilities;
+import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.cluster.server.LocalKeys;
 import java.time.Duration;
 import java.util.HashMap;
@@ -33,7 +33,7 @@ public record ClusterKeys(Server server, boolean known) {
 
     /// Corrects a member's answer; sends requests only to a cluster of LXD 5.0.
     public static ClusterKeys complete(ServerApi api, Server own) {
-        if (!new InternalCapabilities(own).mayMissClusterKeys()) {
+        if (!Capabilities.of(own).cluster().mayMissClusterKeys()) {
             return new ClusterKeys(own, true);
         }
         var brief =
@@ -72,7 +72,7 @@ public record ClusterKeys(Server server, boolean known) {
 
     /// Returns whether the cluster-wide keys in an image can be relied on.
     public static boolean areKnownIn(ClusterImage image) {
-        return !new InternalCapabilities(image.server()).mayMissClusterKeys()
+        return !image.capabilities().cluster().mayMissClusterKeys()
                 || Observations.of(image).get(Observed.class).map(Observed::known).orElse(true);
     }
 }

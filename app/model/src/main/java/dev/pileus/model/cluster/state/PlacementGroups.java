@@ -79,7 +79,7 @@ public record PlacementGroups(Instant at, Set<Name> used, Map<Name, Rule> rules)
         public PlacementGroups observe(ServerApi api, ClusterImage image, InstantSource time) {
             var now = time.instant();
             var used =
-                    image.capabilities().hasPlacementGroups()
+                    image.capabilities().placement().hasPlacementGroups()
                             ? image.instances().stream()
                                     .flatMap(one -> Name.of(one).stream())
                                     .collect(Collectors.toSet())

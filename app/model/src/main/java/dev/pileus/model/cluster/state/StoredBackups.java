@@ -54,7 +54,7 @@ public record StoredBackups(Map<InstanceKey, Integer> counts, Map<InstanceKey, I
     }
 
     private static boolean matter(ClusterImage image) {
-        return image.members().size() > 1 && image.capabilities().backupsPreventMoves();
+        return image.members().size() > 1 && image.capabilities().instances().backupsPreventMoves();
     }
 
     /// Counts the backups of instances; blocks. Not every server allows the query for many.

@@ -107,7 +107,7 @@ public final class UsageObserver implements ApiObserver {
                                         new MemberState.Usage(
                                                 load.memoryUsed(), load.memoryTotal())));
         for (var pool : image.definitions().pools()) {
-            if (!image.capabilities().isShared(pool)) {
+            if (!image.capabilities().storage().isShared(pool)) {
                 names.addAll(
                         crowded(
                                 image,

@@ -13,7 +13,7 @@ public final class RootDisks {
     public static Predicate<Instance> shared(ClusterImage image) {
         var pools =
                 image.definitions().pools().stream()
-                        .filter(image.capabilities()::isShared)
+                        .filter(image.capabilities().storage()::isShared)
                         .map(StoragePool::name)
                         .toList();
         return instance -> !pools.isEmpty() && pools.contains(pool(instance));

@@ -1,7 +1,7 @@
 package dev.pileus.model.definitions.images;
 
 import dev.pileus.api.Server;
-import dev.pileus.model.cluster.server.InternalCapabilities;
+import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.text.Phrase;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -16,7 +16,7 @@ public final class OciImages {
     private OciImages() {}
 
     public static boolean areSupported(Server server) {
-        return new InternalCapabilities(server).runsOciImages();
+        return Capabilities.of(server).instances().runsOciImages();
     }
 
     /// Returns whether a text is a name with an optional `:TAG` and `@DIGEST`.

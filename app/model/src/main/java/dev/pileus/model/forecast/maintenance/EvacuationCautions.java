@@ -7,7 +7,6 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.UnreadPart.Part;
-import dev.pileus.model.cluster.server.InternalCapabilities;
 import dev.pileus.model.forecast.ActionRule;
 import dev.pileus.model.forecast.ActionRule.EvacuationAction;
 import dev.pileus.model.forecast.Caution;
@@ -232,7 +231,9 @@ final class EvacuationCautions {
             }
             boolean stateful =
                     Flags.isOn(instance.setting(ActionRule.STATEFUL_MIGRATION))
-                            && !image.capabilities().needsRestartToMigrateLive(instance);
+                            && !image.capabilities()
+                                    .instances()
+                                    .needsRestartToMigrateLive(instance);
             return switch (action) {
                 case STATEFUL_STOP ->
                         stateful ? Optional.empty() : Optional.of(Refusal.NOT_STATEFUL);
@@ -248,8 +249,7 @@ final class EvacuationCautions {
             return of(image, instance, action)
                     .filter(one ->
                             one == Refusal.NOT_STATEFUL
-                                    || new InternalCapabilities(image.server())
-                                            .refusesLiveContainers())
+                                    || image.capabilities().instances().refusesLiveContainers())
                     .isPresent();
         }
 

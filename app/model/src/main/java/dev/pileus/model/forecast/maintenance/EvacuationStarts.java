@@ -43,7 +43,7 @@ final class EvacuationStarts {
         // No restore follows a failed evacuation.
         corrected.replaceAll(one ->
                 fails
-                                && !image.capabilities().resumesAfterFailedMove()
+                                && !image.capabilities().instances().resumesAfterFailedMove()
                                 && one.meanwhile() == UserImpact.STOPPED_UNTIL_RESTORE
                         ? one.with(UserImpact.STOPPED_BY_FAILURE)
                         : one);

@@ -121,7 +121,7 @@ final class ImageClusterData implements ClusterData {
     public int instanceCount(String project, String location, boolean pending) {
         records++;
         askForInstances();
-        if (index.image().capabilities().checksScriptletFilters()) {
+        if (index.image().capabilities().placement().checksScriptletFilters()) {
             if (!project.isEmpty()) {
                 project(project);
             }

@@ -24,7 +24,7 @@ final class AttachedVolumeCheck implements StartCheck {
 
     @Override
     public boolean coversCopy() {
-        return image.capabilities().checksVolumesBeforeMove();
+        return image.capabilities().instances().checksVolumesBeforeMove();
     }
 
     @Override
@@ -46,7 +46,7 @@ final class AttachedVolumeCheck implements StartCheck {
                 image.definitions().home(arrival.instance().project(), "features.storage.volumes");
         return image.definitions()
                 .pool(disk.get("pool"))
-                .filter(pool -> !image.capabilities().isShared(pool))
+                .filter(pool -> !image.capabilities().storage().isShared(pool))
                 .flatMap(pool ->
                         volumes(pool)
                                         .contains(

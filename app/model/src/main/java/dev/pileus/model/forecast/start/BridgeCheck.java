@@ -5,7 +5,6 @@ import dev.pileus.base.IpLiterals;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.UnreadPart.Part;
-import dev.pileus.model.cluster.server.InternalCapabilities;
 import dev.pileus.model.cluster.ties.BridgeForwards;
 import dev.pileus.model.cluster.ties.BridgeForwards.Bridge;
 import dev.pileus.model.cluster.ties.BridgeForwards.Forward;
@@ -46,8 +45,7 @@ record BridgeCheck(ClusterImage image, Residents residents, boolean coversCopy)
                         Stream.concat(forwards(arrival, nic, bridge), leases(arrival, nic, bridge)))
                 .orElseGet(() ->
                         Stream.of(unread(nic.link()))
-                                .filter(_ ->
-                                        new InternalCapabilities(image.server()).hasForwards()));
+                                .filter(_ -> image.capabilities().networks().hasForwards()));
     }
 
     private static Cause unread(String bridge) {

@@ -4,7 +4,6 @@ import dev.pileus.api.Instance;
 import dev.pileus.base.IpLiterals;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.cluster.server.InternalCapabilities;
 import dev.pileus.model.cluster.ties.DeviceTie;
 import dev.pileus.model.forecast.start.StartRisk.Cause;
 import java.util.ArrayList;
@@ -87,7 +86,7 @@ final class ExclusiveUseCheck implements StartCheck {
     }
 
     private boolean reserves() {
-        return new InternalCapabilities(image.server()).reservesNicAddresses();
+        return image.capabilities().networks().reservesNicAddresses();
     }
 
     private List<Claim> claims(Instance instance) {

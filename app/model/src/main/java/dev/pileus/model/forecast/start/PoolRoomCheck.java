@@ -82,7 +82,7 @@ final class PoolRoomCheck implements StartCheck {
     private Optional<Route> route(Arrival arrival) {
         return image.definitions()
                 .pool(rootPool(arrival.devices()))
-                .filter(pool -> arrival.moves() && !image.capabilities().isShared(pool))
+                .filter(pool -> arrival.moves() && !image.capabilities().storage().isShared(pool))
                 .map(pool ->
                         new Route(
                                 new Place(arrival.instance().location(), pool.name()),

@@ -3,7 +3,6 @@ package dev.pileus.model.forecast.start;
 import dev.pileus.api.Flags;
 import dev.pileus.api.Project;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.server.InternalCapabilities;
 import dev.pileus.model.forecast.start.StartRisk.Cause;
 import java.util.Collections;
 import java.util.List;
@@ -20,8 +19,7 @@ record ProjectGroupCheck(ClusterImage image) implements StartCheck {
 
     @Override
     public boolean concerns(Arrival arrival) {
-        return new InternalCapabilities(image.server()).checksProjectGroupsOnArrival()
-                && arrival.moves();
+        return image.capabilities().placement().checksProjectGroupsOnArrival() && arrival.moves();
     }
 
     @Override

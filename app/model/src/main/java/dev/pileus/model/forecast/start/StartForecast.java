@@ -173,7 +173,9 @@ public final class StartForecast {
             case COPY_FAILS ->
                     instance.isUp()
                                     && (planned == UserImpact.STAYS_UP
-                                            || image.capabilities().resumesAfterFailedMove())
+                                            || image.capabilities()
+                                                    .instances()
+                                                    .resumesAfterFailedMove())
                             ? UserImpact.LEFT_RUNNING
                             : UserImpact.STOPPED_BY_FAILURE;
         };

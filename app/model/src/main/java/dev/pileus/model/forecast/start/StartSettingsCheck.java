@@ -4,7 +4,6 @@ import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Server;
 import dev.pileus.model.cluster.server.Capabilities;
-import dev.pileus.model.cluster.server.InternalCapabilities;
 import dev.pileus.model.forecast.start.StartRisk.Cause;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,11 +28,11 @@ record StartSettingsCheck(Server server) implements StartCheck {
                     && !isOff(instance, "security.secureboot")
                     && List.of("", "uefi-secureboot").contains(instance.setting("boot.mode"))) {
                 needed.add(
-                        new InternalCapabilities(server).hasBootMode()
+                        Capabilities.of(server).instances().hasBootMode()
                                 ? "boot.mode=uefi-nosecureboot"
                                 : "security.secureboot=false");
             }
-        } else if (Capabilities.of(server).enforcesImageNesting()
+        } else if (Capabilities.of(server).instances().enforcesImageNesting()
                 && Flags.isOn(instance.setting("image.requirements.nesting"))
                 && !Flags.isOn(instance.setting("security.nesting"))) {
             needed.add("security.nesting=true");

@@ -3,7 +3,6 @@ package dev.pileus.model.forecast.status;
 import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.server.InternalCapabilities;
 import dev.pileus.model.cluster.state.OwnWork;
 
 /// Decides, for all views, whether the status that the server reports of an instance says anything
@@ -25,6 +24,6 @@ public final class InstanceReach {
     public static boolean isUnreached(Instance instance, ClusterImage image) {
         return instance.statusCode() == StatusCode.ERROR
                 && (instance.config().isEmpty()
-                        || !new InternalCapabilities(image.server()).reportsFaultyInstances());
+                        || !image.capabilities().instances().reportsFaultyInstances());
     }
 }

@@ -22,7 +22,7 @@ public final class LostVolumes {
     public static Optional<Phrase> describe(ClusterImage image, Collection<String> members) {
         var names =
                 image.definitions().pools().stream()
-                        .filter(pool -> !image.capabilities().isShared(pool))
+                        .filter(pool -> !image.capabilities().storage().isShared(pool))
                         .flatMap(pool ->
                                 pool.usedBy().stream()
                                         .map(URL::matcher)

@@ -5,7 +5,7 @@ import dev.pileus.base.Subnet;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.UnreadPart;
-import dev.pileus.model.cluster.server.InternalCapabilities;
+import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.cluster.state.Availability;
 import dev.pileus.model.cluster.state.MemberConfigs;
 import dev.pileus.model.cluster.state.MemberKey;
@@ -72,15 +72,15 @@ record DaemonStartService() implements HostService {
     private static final class Review {
         private final ClusterImage image;
         private final String member;
-        private final InternalCapabilities capabilities;
+        private final Capabilities capabilities;
         private final boolean networksStop;
         private final List<ServiceAnswer> findings = new ArrayList<>();
 
         Review(ClusterImage image, String member) {
             this.image = image;
             this.member = member;
-            capabilities = new InternalCapabilities(image.server());
-            networksStop = capabilities.stopsNetworksInMaintenance();
+            capabilities = image.capabilities();
+            networksStop = capabilities.networks().stopsNetworksInMaintenance();
         }
 
         List<ServiceAnswer> findings() {
@@ -106,14 +106,14 @@ record DaemonStartService() implements HostService {
 
         /// Returns whether any value of a member's key could be an obstacle in this cluster.
         private boolean mayMatter() {
-            return !capabilities.startsDespiteMemberKeys()
+            return !capabilities.cluster().startsDespiteMemberKeys()
                     && (subnets().findAny().isPresent()
                             || image.definitions().poolNames().stream()
                                     .anyMatch(pool -> state(pool) != Availability.State.AVAILABLE));
         }
 
         private void check(MemberKey kind, String key, String value, Map<String, String> all) {
-            if (capabilities.startsDespiteMemberKeys()) {
+            if (capabilities.cluster().startsDespiteMemberKeys()) {
                 return;
             }
             var setting = key + "=" + value;

@@ -95,7 +95,10 @@ public final class ApartBreaks {
             return Phrase.of("apart.server.scripted");
         }
         boolean runsExample =
-                !image.capabilities().missingScriptletFunctions().contains("get_instances");
+                !image.capabilities()
+                        .placement()
+                        .missingScriptletFunctions()
+                        .contains("get_instances");
         return Phrase.of(runsExample ? "apart.server.example" : "apart.server");
     }
 }

@@ -41,10 +41,11 @@ public record InstanceRebuild(InstanceSource source, boolean keepsSnapshots)
                         instance.title(),
                         name.replaceFirst("^([0-9a-f]{12})[0-9a-f]{52}$", "$1"));
         var commands = draft.commands;
-        boolean keeps = cluster.capabilities().rebuildsWithSnapshots();
+        boolean keeps = cluster.capabilities().instances().rebuildsWithSnapshots();
         return draft.complete(found -> {
             draft.refuseIf(
-                    !cluster.capabilities().rebuildsInstances(), "copies.rebuild.unsupported");
+                    !cluster.capabilities().instances().rebuildsInstances(),
+                    "copies.rebuild.unsupported");
             draft.refuseIf(isProtected(found), "copies.rebuild.protected", instance.title());
             draft.refuseAny(keeps ? List.of() : snapshots, "copies.rebuild.snapshots");
             draft.loses(

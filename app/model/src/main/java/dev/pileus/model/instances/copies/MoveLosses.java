@@ -44,7 +44,7 @@ public record MoveLosses(List<String> backups) {
     }
 
     private List<String> endangered(CopyDraft draft) {
-        return draft.cluster.capabilities().backupsPreventMoves() ? backups : List.of();
+        return draft.cluster.capabilities().instances().backupsPreventMoves() ? backups : List.of();
     }
 
     void check(ServerApi server, Instance now) {

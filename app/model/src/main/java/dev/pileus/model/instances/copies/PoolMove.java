@@ -48,7 +48,9 @@ public record PoolMove(String pool, MoveLosses losses) implements DiskOperation 
                         .project(instance.project());
         return draft.complete(found -> {
             var state = new Availability.Lookup(cluster).ofPool(found.location(), pool);
-            draft.refuseIf(!cluster.capabilities().movesBetweenPools(), "copies.pool.unsupported");
+            draft.refuseIf(
+                    !cluster.capabilities().instances().movesBetweenPools(),
+                    "copies.pool.unsupported");
             draft.refuseIf(
                     !targets(cluster, found).contains(pool)
                             || state == Availability.State.UNAVAILABLE
@@ -88,7 +90,7 @@ public record PoolMove(String pool, MoveLosses losses) implements DiskOperation 
     private static boolean isShared(ClusterImage cluster, String name) {
         return cluster.definitions()
                 .pool(name)
-                .filter(cluster.capabilities()::isShared)
+                .filter(cluster.capabilities().storage()::isShared)
                 .isPresent();
     }
 

@@ -44,7 +44,8 @@ public record ProjectMove(String project, MoveLosses losses) implements DiskOper
         return draft.complete(found -> {
             var target = cluster.definitions().project(project);
             draft.refuseIf(
-                    !cluster.capabilities().movesBetweenProjects(), "copies.project.unsupported");
+                    !cluster.capabilities().instances().movesBetweenProjects(),
+                    "copies.project.unsupported");
             draft.refuseIf(target.isEmpty(), "plan.missing", project);
             draft.refuseIf(
                     cluster.instance(moved).isPresent(), "instances.name.taken", moved.title());

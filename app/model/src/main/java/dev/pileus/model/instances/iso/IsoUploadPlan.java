@@ -55,7 +55,7 @@ public record IsoUploadPlan(
 
     /// Returns why a volume cannot be created from an ISO.
     public static Optional<Remark> obstacle(Entity.Volume volume, ClusterImage image) {
-        if (!image.capabilities().storesIsoFiles()) {
+        if (!image.capabilities().storage().storesIsoFiles()) {
             return Optional.of(Remark.danger("machines.upload.unsupported"));
         }
         if (!IsoVolumes.pools(image).contains(volume.pool())) {

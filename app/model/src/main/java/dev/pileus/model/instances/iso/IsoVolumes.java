@@ -30,7 +30,10 @@ public final class IsoVolumes {
     /// Returns whether a volume on a pool belongs to one member.
     public static boolean needsMember(String pool, ClusterImage image) {
         return !image.members().isEmpty()
-                && image.definitions().pool(pool).filter(image.capabilities()::isShared).isEmpty();
+                && image.definitions()
+                        .pool(pool)
+                        .filter(image.capabilities().storage()::isShared)
+                        .isEmpty();
     }
 
     /// Lists the ISO volumes that the instances of a project can use; blocks.

@@ -61,7 +61,7 @@ final class MoveManners {
     /// live migration.
     private static Move ordinary(ClusterImage image, Instance instance, String target) {
         var move = choose(instance, target);
-        return image.capabilities().needsRestartToMigrateLive(instance)
+        return image.capabilities().instances().needsRestartToMigrateLive(instance)
                 ? new Move(
                         move.instance(),
                         move.from(),

@@ -8,7 +8,6 @@ import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.cluster.server.InternalCapabilities;
 import dev.pileus.model.cluster.ties.RootDisks;
 import dev.pileus.model.forecast.Destination;
 import dev.pileus.model.forecast.InstanceForecast;
@@ -49,7 +48,7 @@ public final class RsyncLosses {
         if (streams
                 || pool.isEmpty()
                 || instance.isVirtualMachine()
-                || !new InternalCapabilities(image.server()).migratesWithRsync()) {
+                || !image.capabilities().instances().migratesWithRsync()) {
             return Optional.empty();
         }
         return Optional.of(of(Affected.of(InstanceKey.of(instance))));
@@ -64,7 +63,7 @@ public final class RsyncLosses {
                                 .filter(STREAMING::contains)
                                 .isPresent()
                         || !volume.contentType().equals(StorageVolume.FILESYSTEM)
-                        || !new InternalCapabilities(image.server()).migratesWithRsync();
+                        || !image.capabilities().instances().migratesWithRsync();
         return keeps
                 ? Optional.empty()
                 : Optional.of(of(Affected.of(DataIdentity.of(pool, volume))));

@@ -75,7 +75,7 @@ public record ConflictChecks(ClusterImage cluster, ClusterImage server, List<Dat
                             ? topic.obstacle("poolUnknown", pool.name())
                             : topic.warning("poolDropped", pool.name()));
         }
-        if (holdsData && server.capabilities().isShared(pool)) {
+        if (holdsData && server.capabilities().storage().isShared(pool)) {
             return Optional.of(topic.obstacle("sharedData", pool.name()));
         }
         // A join adds the cluster's keys, and then fails at any that only the server has.

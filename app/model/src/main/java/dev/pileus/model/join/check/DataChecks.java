@@ -5,7 +5,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
-import dev.pileus.model.cluster.server.InternalCapabilities;
+import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.join.check.JoinCheck.Topic;
 import dev.pileus.model.join.data.DataItem;
 import dev.pileus.model.join.data.DataReturn;
@@ -55,7 +55,7 @@ public record DataChecks(
                 .ifPresent(names -> checks.add(DATA.warning("powerUnknown", names)));
         if (!onDisks.isEmpty()
                 && !records.snapshotsKnown()
-                && !new InternalCapabilities(cluster.server()).importsSnapshotExpiry()) {
+                && !Capabilities.of(cluster.server()).archives().importsSnapshotExpiry()) {
             checks.add(DATA.warning("expiryUnknown"));
         }
         for (var setup : pools) {

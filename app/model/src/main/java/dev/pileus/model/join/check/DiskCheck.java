@@ -3,7 +3,7 @@ package dev.pileus.model.join.check;
 import dev.pileus.api.HostDevices;
 import dev.pileus.api.Server;
 import dev.pileus.api.StoragePool;
-import dev.pileus.model.cluster.server.InternalCapabilities;
+import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.join.check.JoinCheck.Topic;
 import dev.pileus.model.join.server.HostView;
 import dev.pileus.model.join.server.HostView.Content;
@@ -58,7 +58,7 @@ record DiskCheck(
         }
         boolean wipes = PoolSetup.wipes(keys);
         boolean isUnused = isDisk && host.findsAllUses();
-        if (wipes && !isUnused && new InternalCapabilities(server).wipesDisksInUse()) {
+        if (wipes && !isUnused && Capabilities.of(server).storage().wipesDisksInUse()) {
             return topic().obstacle("diskUseUnknown", pool.name(), title(path));
         }
         if (content == Content.BLANK) {

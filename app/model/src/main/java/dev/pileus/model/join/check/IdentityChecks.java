@@ -2,7 +2,7 @@ package dev.pileus.model.join.check;
 
 import dev.pileus.api.Server;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.server.InternalCapabilities;
+import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.join.check.JoinCheck.Topic;
 import dev.pileus.model.join.server.JoiningServer;
 import dev.pileus.model.join.token.NewCluster;
@@ -56,8 +56,8 @@ public record IdentityChecks(ClusterImage cluster, Server server, String name, b
             if (!title(other).equals(title(server))) {
                 return compared.obstacle("version", title(server), member.getKey(), title(other));
             }
-            int own = new InternalCapabilities(server).extensionCount();
-            int expected = new InternalCapabilities(other).extensionCount();
+            int own = Capabilities.of(server).extensionCount();
+            int expected = Capabilities.of(other).extensionCount();
             if (own != expected) {
                 return compared.obstacle("extensions", own, member.getKey(), expected);
             }

@@ -92,7 +92,7 @@ public record NewPoolDisks(DefinitionRequest wanted, Sources sources, ClusterIma
     /// Returns whether the server formats a disk that holds data. One that lacks `source.wipe` may
     /// always do so.
     private boolean overwrites(Map<String, String> keys) {
-        return PoolSetup.wipes(keys) || !cluster.capabilities().wipesPoolSources();
+        return PoolSetup.wipes(keys) || !cluster.capabilities().storage().wipesPoolSources();
     }
 
     /// Returns the keys with which a member will create the pool; none if it has created it.

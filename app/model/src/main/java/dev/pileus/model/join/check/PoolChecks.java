@@ -4,7 +4,7 @@ import dev.pileus.api.StoragePool;
 import dev.pileus.api.StoragePool.NewStoragePool;
 import dev.pileus.client.ClientException;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.server.InternalCapabilities;
+import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.join.check.JoinCheck.Topic;
 import dev.pileus.model.join.check.PoolSetup.Way;
 import dev.pileus.model.join.data.MemberRecords;
@@ -47,11 +47,11 @@ public record PoolChecks(
     }
 
     private PoolSetup of(StoragePool pool) {
-        var drivers = server.image().capabilities().storageDrivers();
+        var drivers = server.image().capabilities().storage().storageDrivers();
         if (!drivers.contains(pool.driver())) {
             return refused(pool, "driverMissing", pool.driver());
         }
-        boolean shared = cluster.capabilities().isShared(pool);
+        boolean shared = cluster.capabilities().storage().isShared(pool);
         if (PoolSetup.wipes(own(pool)) && (shared || former.isPresent())) {
             return refused(pool, "noWipe", "");
         }
@@ -84,7 +84,7 @@ public record PoolChecks(
         }
         var source = Map.of(OwnKeys.SOURCE, actual);
         var fine = PoolSetup.topic(pool, source).fine();
-        if (cluster.capabilities().isShared(pool)) {
+        if (cluster.capabilities().storage().isShared(pool)) {
             return setup(pool, Way.SHARED, fine);
         }
         if (!server.recovers()) {
@@ -134,7 +134,7 @@ public record PoolChecks(
         if (content == Content.UNKNOWN && source.isEmpty() && !pool.driver().equals("dir")) {
             return guarded ? refused(pool, "loopUnknown", "") : created(pool);
         }
-        if (!capabilities().scansUnknownPools()) {
+        if (!capabilities().storage().scansUnknownPools()) {
             return expectsData(pool) || content != Content.UNKNOWN
                     ? refused(pool, "recoverByHand", source)
                     : created(pool);
@@ -185,13 +185,14 @@ public record PoolChecks(
         var content = server.host().at(PoolSetup.folder(pool.name())).content();
         boolean lacksOldDisk =
                 expectsData(pool)
-                        && !cluster.capabilities().isShared(pool)
+                        && !cluster.capabilities().storage().isShared(pool)
                         && !PoolSetup.source(own(pool)).isEmpty();
         var key = lacksOldDisk ? "leftoverWithoutData" : "leftoverFolder";
         return server.host()
                 .directory()
                 .filter(_ ->
-                        capabilities().refusesLeftoverPoolFolders() && content != Content.ABSENT)
+                        capabilities().storage().refusesLeftoverPoolFolders()
+                                && content != Content.ABSENT)
                 .map(state -> refused(pool, key, state + "/" + PoolSetup.folder(pool.name())));
     }
 
@@ -218,7 +219,7 @@ public record PoolChecks(
         return PoolSetup.topic(pool, own(pool));
     }
 
-    private InternalCapabilities capabilities() {
-        return new InternalCapabilities(server.image().server());
+    private Capabilities capabilities() {
+        return server.image().capabilities();
     }
 }

@@ -3,7 +3,7 @@ package dev.pileus.model.join.check;
 import dev.pileus.api.StoragePool;
 import dev.pileus.api.StoragePool.NewStoragePool;
 import dev.pileus.client.ClientException;
-import dev.pileus.model.cluster.server.InternalCapabilities;
+import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.join.server.HostView;
 import dev.pileus.model.join.server.HostView.Content;
 import dev.pileus.model.join.server.HostView.Signature;
@@ -38,7 +38,7 @@ record SourceScan(
     ///
     /// @param allowed whether the user accepts the changes to a source that cannot be recognised
     Optional<JoinCheck> obstacle(boolean allowed) {
-        if (!capabilities().scanChangesSource()) {
+        if (!capabilities().storage().scanChangesSource()) {
             return Optional.empty();
         }
         var topic = PoolSetup.topic(pool, keys);
@@ -88,7 +88,7 @@ record SourceScan(
     /// Tries to mount the source under another name, since a failed scan leaves a folder that keeps
     /// the pool from being created until it is removed.
     Optional<String> mountFailure() {
-        boolean leavesFolder = capabilities().refusesLeftoverPoolFolders();
+        boolean leavesFolder = capabilities().storage().refusesLeftoverPoolFolders();
         if (source().isEmpty() && leavesFolder) {
             return Optional.empty();
         }
@@ -133,7 +133,7 @@ record SourceScan(
         return PoolSetup.source(keys);
     }
 
-    private InternalCapabilities capabilities() {
-        return new InternalCapabilities(server.image().server());
+    private Capabilities capabilities() {
+        return server.image().capabilities();
     }
 }

@@ -61,7 +61,7 @@ public record DataOrigins(
     private DataReturn place(DataItem item, Set<String> found) {
         if (cluster.definitions()
                 .pool(item.pool())
-                .filter(cluster.capabilities()::isShared)
+                .filter(cluster.capabilities().storage()::isShared)
                 .isPresent()) {
             return new DataReturn(item, Origin.SHARED, null, false, false);
         }

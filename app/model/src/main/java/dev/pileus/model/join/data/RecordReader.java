@@ -10,7 +10,6 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Reads;
-import dev.pileus.model.cluster.server.InternalCapabilities;
 import dev.pileus.model.cluster.state.OwnWork;
 import dev.pileus.model.cluster.ties.RootDisks;
 import dev.pileus.model.definitions.PoolVolumes;
@@ -221,8 +220,7 @@ public final class RecordReader {
     private List<MemberRecords.Forward> forwards() {
         var forwards = new ArrayList<MemberRecords.Forward>();
         for (var network : OwnKeys.networks(image)) {
-            if (network.type().equals("bridge")
-                    && new InternalCapabilities(image.server()).hasForwards()) {
+            if (network.type().equals("bridge") && image.capabilities().networks().hasForwards()) {
                 server
                         .collections()
                         .list(

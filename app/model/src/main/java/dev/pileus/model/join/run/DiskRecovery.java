@@ -5,7 +5,7 @@ import dev.pileus.model.change.ContextTask;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
-import dev.pileus.model.cluster.server.InternalCapabilities;
+import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.join.data.DataItem;
 import dev.pileus.model.join.data.DataReturn.Origin;
 import dev.pileus.model.join.run.JoinJournal.Stage;
@@ -57,7 +57,7 @@ public record DiskRecovery(JoinRun run) implements ContextTask, Expecting {
     private Postcondition expected(NewStoragePool pool) {
         var own = new HashMap<>(pool.config());
         boolean isVerbatim =
-                new InternalCapabilities(run.cluster().server()).hasUpstreamPoolTables();
+                Capabilities.of(run.cluster().server()).storage().hasUpstreamPoolTables();
         own.keySet().removeIf(key -> !isVerbatim || !OwnKeys.Owner.POOL.isOwn(key));
         return new Stored(
                         Phrase.verbatim(pool.name() + " · " + run.name()),

@@ -7,7 +7,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.cluster.Reads;
-import dev.pileus.model.cluster.server.InternalCapabilities;
+import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.join.data.DataReturn;
 import dev.pileus.model.join.server.OwnKeys;
 import dev.pileus.model.join.server.ServerSurvey;
@@ -92,7 +92,7 @@ record JoinCleanup(JoinRun run, ServerApi server) {
                 .anyMatch(trusted -> trusted.fingerprint().equals(certificate))) {
             cluster.certificates().delete(certificate);
         }
-        if (new InternalCapabilities(run.cluster().server()).hidesPendingMembers()
+        if (Capabilities.of(run.cluster().server()).cluster().hidesPendingMembers()
                 && run.listed().isEmpty()) {
             try {
                 cluster.members().removePending(run.name());
@@ -120,7 +120,7 @@ record JoinCleanup(JoinRun run, ServerApi server) {
             if (!additions.pools().contains(pool.name())) {
                 continue;
             }
-            if (run.cluster().capabilities().isShared(pool)) {
+            if (run.cluster().capabilities().storage().isShared(pool)) {
                 kept.add(Phrase.of("joining.cleanup.shared", pool.name()));
             } else if (wasEmpty(pool, run.intent().keys())) {
                 requireStandalone();

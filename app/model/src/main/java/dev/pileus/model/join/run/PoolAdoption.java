@@ -17,7 +17,7 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.cluster.Reads;
-import dev.pileus.model.cluster.server.InternalCapabilities;
+import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.join.data.DataItem;
 import dev.pileus.model.join.data.DataReturn.Origin;
 import dev.pileus.model.join.server.OwnKeys;
@@ -77,7 +77,7 @@ public record PoolAdoption(JoinRun run, List<NewStoragePool> created) implements
     /// @return whether it can import the volumes without the cluster
     private boolean prepare(ServerApi server, List<NewStoragePool> pools) {
         boolean isUpstream =
-                new InternalCapabilities(run.cluster().server()).hasUpstreamPoolTables();
+                Capabilities.of(run.cluster().server()).storage().hasUpstreamPoolTables();
         if (isUpstream) {
             run.intent().adopted().forEach(pool -> register(server, pool));
         }
@@ -155,7 +155,7 @@ public record PoolAdoption(JoinRun run, List<NewStoragePool> created) implements
     private boolean attachesOtherVolumes() {
         var shared =
                 definitions().pools().stream()
-                        .filter(run.cluster().capabilities()::isShared)
+                        .filter(run.cluster().capabilities().storage()::isShared)
                         .map(StoragePool::name)
                         .toList();
         var intent = run.intent();

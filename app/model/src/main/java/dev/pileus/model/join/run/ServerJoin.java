@@ -145,7 +145,7 @@ public record ServerJoin(JoinRun run) implements ContextTask, Expecting {
     }
 
     private boolean hasJoined() {
-        boolean grouped = run.cluster().capabilities().hasClusterGroups();
+        boolean grouped = run.cluster().capabilities().placement().hasClusterGroups();
         return Reads.attempt(run::listed)
                 .flatMap(member -> member)
                 .filter(member -> JoinPlacement.useFor(member, grouped) != JoinPlacement.Use.LATER)

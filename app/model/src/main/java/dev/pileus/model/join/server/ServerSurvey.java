@@ -12,7 +12,6 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Reads;
 import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.cluster.live.FreshImage;
-import dev.pileus.model.cluster.server.InternalCapabilities;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.status.DoubtTexts;
 import dev.pileus.model.text.Phrase;
@@ -114,7 +113,7 @@ public record ServerSurvey(
     /// there is no shell to see the source first and to remove the scan's folders afterwards.
     public boolean scansOnlyWithConsent() {
         return recovers
-                && new InternalCapabilities(image.server()).scanChangesSource()
+                && image.capabilities().storage().scanChangesSource()
                 && host.directory().isEmpty();
     }
 

@@ -8,7 +8,7 @@ import dev.pileus.base.Deadline;
 import dev.pileus.base.Retry;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.cluster.server.InternalCapabilities;
+import dev.pileus.model.cluster.server.Capabilities;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -68,7 +68,8 @@ public record LeaderHeartbeat(Optional<Miss> missed, boolean doubtful, Duration 
             }
             var members = server.members().list();
             var found = of(member, members, server.warnings().list(), about.date().get(), period);
-            return found.doubtful || !new InternalCapabilities(about.server()).restoresByHeartbeat()
+            return found.doubtful
+                            || !Capabilities.of(about.server()).cluster().restoresByHeartbeat()
                     ? found
                     : found.withUptimeIn(server.server().metrics(member, Project.DEFAULT));
         } catch (ClientException unread) {

@@ -82,7 +82,7 @@ public record AclRule(
 
     /// Returns the actions that a server accepts.
     public static List<String> actions(Capabilities server) {
-        return server.hasStatelessAclRules()
+        return server.networks().hasStatelessAclRules()
                 ? List.of("allow", "allow-stateless", "reject", "drop")
                 : List.of("allow", "reject", "drop");
     }

@@ -88,7 +88,7 @@ public record AclTarget(Entity owner, String nic) {
         return NetworkAclKind.INSTANCE.isSupported(image)
                 && (network.type().equals("ovn")
                         || (network.type().equals("bridge")
-                                && image.capabilities().attachesAclsToBridges()));
+                                && image.capabilities().networks().attachesAclsToBridges()));
     }
 
     private boolean takesAcls(Map<String, String> keys, AclTopology topology, Capabilities server) {
@@ -99,8 +99,8 @@ public record AclTarget(Entity owner, String nic) {
             case "ovn" -> true;
             case "bridge", "bridged" ->
                     nic.isEmpty()
-                            ? server.attachesAclsToBridges()
-                            : server.attachesAclsToBridgedNics();
+                            ? server.networks().attachesAclsToBridges()
+                            : server.networks().attachesAclsToBridgedNics();
             default -> false;
         };
     }

@@ -6,7 +6,6 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.server.InternalCapabilities;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.settings.ServerKeys;
 import dev.pileus.model.settings.SettingRisks;
@@ -72,10 +71,7 @@ public record TrustTokenPlan(
     /// Returns how long a token that is issued now is valid.
     public static Phrase validity(ClusterImage image) {
         var set = ServerKeys.valueIn(image, ServerKeys.TRUST_TOKEN_EXPIRY);
-        var expiry =
-                set.isEmpty()
-                        ? new InternalCapabilities(image.server()).defaultTrustTokenExpiry()
-                        : set;
+        var expiry = set.isEmpty() ? image.capabilities().access().defaultTrustTokenExpiry() : set;
         return expiry.isEmpty()
                 ? Phrase.of("access.expiry.never")
                 : Phrase.of("access.expiry.after", expiry);

@@ -81,7 +81,7 @@ public enum ScriptletExample {
     public static List<ScriptletExample> offeredBy(Capabilities server) {
         return Stream.of(values())
                 .filter(example ->
-                        server.missingScriptletFunctions().stream()
+                        server.placement().missingScriptletFunctions().stream()
                                 .noneMatch(function -> example.source.contains(function + "(")))
                 .toList();
     }

@@ -23,7 +23,8 @@ public record ScriptletProblem(int line, Phrase message) {
         }
         ScriptletGuard.assertAllowed();
         try {
-            PlacementScriptlet.compile(source, Set.copyOf(server.missingScriptletFunctions()))
+            PlacementScriptlet.compile(
+                            source, Set.copyOf(server.placement().missingScriptletFunctions()))
                     .validate(ScriptletSetup.forPlan(source).steps());
             return Optional.empty();
         } catch (ScriptletException refusal) {
@@ -42,7 +43,7 @@ public record ScriptletProblem(int line, Phrase message) {
             return Phrase.of("placement.problem.endless");
         }
         var words = String.valueOf(refusal.getMessage()).replaceFirst("^\\w+:\\d+:\\d+: ", "");
-        return server.missingScriptletFunctions().stream()
+        return server.placement().missingScriptletFunctions().stream()
                 .filter(function -> words.matches("undefined: " + function + "\\b.*"))
                 .findFirst()
                 .map(function -> Phrase.of("placement.problem.missing", function))

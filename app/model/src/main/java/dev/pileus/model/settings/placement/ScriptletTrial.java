@@ -180,7 +180,7 @@ public record ScriptletTrial(
                         ? Phrase.of("placement.trial.endless")
                         : Phrase.of("placement.trial.endlessAt", Integer.toString(line)),
                 Phrase.of(
-                        image.capabilities().limitsScriptletSteps()
+                        image.capabilities().placement().limitsScriptletSteps()
                                 ? "placement.trial.endless.limited"
                                 : "placement.trial.endless.unlimited"));
     }

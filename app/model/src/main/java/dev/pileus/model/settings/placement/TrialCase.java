@@ -45,7 +45,7 @@ public record TrialCase(Kind kind, String subject) {
         members.forEach(member -> cases.add(new TrialCase(Kind.EVACUATION, member)));
         for (var project : projects) {
             cases.add(new TrialCase(Kind.NEW_CONTAINER, project));
-            if (image.capabilities().runsVirtualMachines()) {
+            if (image.capabilities().instances().runsVirtualMachines()) {
                 cases.add(new TrialCase(Kind.NEW_MACHINE, project));
             }
         }

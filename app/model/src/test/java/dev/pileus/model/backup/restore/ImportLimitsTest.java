@@ -3,7 +3,7 @@ package dev.pileus.model.backup.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.backup.restore.ImportLimits.Content;
-import dev.pileus.model.cluster.server.InternalCapabilities;
+import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.text.Language;
@@ -56,7 +56,7 @@ class ImportLimitsTest {
     private String check(String driver, boolean isVirtualMachine, Content content) {
         var root = Map.of("type", "disk", "path", "/", "size", "20GiB");
         return new ImportLimits(
-                        new InternalCapabilities(Scene.of(software, "m1").image().server()),
+                        Capabilities.of(Scene.of(software, "m1").image().server()),
                         SampleBackup.pool(driver, poolKeys, Map.of()).definition())
                 .ofInstance("db", isVirtualMachine, Map.of("root", root), content).stream()
                         .map(one -> one.tone() + " " + ENGLISH.text(one.sentences()))

@@ -25,7 +25,7 @@ class CapabilitiesTest {
         var answer = Map.of("api_extensions", List.of(extensions.split(" ")));
         var server = Json.mapper().convertValue(answer, Server.class);
 
-        assertThat(Capabilities.of(server).mayTakeTrustPassword()).isEqualTo(offered);
+        assertThat(Capabilities.of(server).access().mayTakeTrustPassword()).isEqualTo(offered);
     }
 
     @ParameterizedTest
@@ -39,7 +39,7 @@ class CapabilitiesTest {
         var environment = Map.of("server", product, "storage_supported_drivers", drivers);
         var server = Json.mapper().convertValue(Map.of("environment", environment), Server.class);
 
-        assertThat(Capabilities.of(server).localStorageDrivers())
+        assertThat(Capabilities.of(server).storage().localStorageDrivers())
                 .containsExactly(ordered.split(" "));
     }
 
@@ -66,6 +66,6 @@ class CapabilitiesTest {
                                 Server.class);
         var pool = new StoragePool(Map.of(), "", "p", driver, List.of(), "Created", List.of());
 
-        assertThat(Capabilities.of(server).isShared(pool)).isEqualTo(shared);
+        assertThat(Capabilities.of(server).storage().isShared(pool)).isEqualTo(shared);
     }
 }

@@ -59,6 +59,7 @@ public final class ScriptedScene {
         ObjectNode server = Json.mapper().valueToTree(image.server());
         var extensions = server.withArray("api_extensions").add("instances_placement_scriptlet");
         image.capabilities()
+                .placement()
                 .missingScriptletFunctions()
                 .forEach(name -> extensions.add("instances_scriptlet_" + name));
         var profile =

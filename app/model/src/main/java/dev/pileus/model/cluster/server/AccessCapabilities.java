@@ -1,0 +1,40 @@
+package dev.pileus.model.cluster.server;
+
+import dev.pileus.api.Server;
+import dev.pileus.api.TrustToken;
+
+/// The part of [Capabilities] about trust and authorisation.
+public final class AccessCapabilities {
+    private final Server server;
+
+    AccessCapabilities(Server server) {
+        this.server = server;
+    }
+
+    /// Returns whether clients may have access without being in the trust store.
+    public boolean hasIdentities() {
+        return server.has("access_management");
+    }
+
+    /// Returns whether a scriptlet can decide what each client sees.
+    public boolean hasAuthorizationScriptlet() {
+        return server.has("authorization_scriptlet");
+    }
+
+    /// Returns whether the server may accept a trust password, as LXD up to 5.21 does. No extension
+    /// marks its removal in 6.1, so the early releases of LXD 6 are included.
+    public boolean mayTakeTrustPassword() {
+        boolean lxd521 = server.has("access_management") && !server.has("auth_bearer_devlxd");
+        return !Capabilities.of(server).appearsToBeIncus()
+                && (lxd521 || !server.has("explicit_trust_token"));
+    }
+
+    /// Returns the lifetime of trust tokens while `core.remote_token_expiry` is unset; empty for
+    /// none.
+    public String defaultTrustTokenExpiry() {
+        if (server.has("pileus_token_expiry")) {
+            return TrustToken.DEFAULT_EXPIRY;
+        }
+        return server.has("ovn_nic_acceleration_parent") ? "15d" : "";
+    }
+}
