@@ -10,10 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /// Writes and renames files so that readers see the old or the new content, even after a power
@@ -25,7 +27,33 @@ public final class DurableFiles {
     private static final Retry WHILE_OPEN =
             Retry.every(Duration.ofMillis(50)).times(40).uninterruptibly();
 
+    private static final Set<PosixFilePermission> OWNER_DIRECTORY =
+            PosixFilePermissions.fromString("rwx------");
+
     private DurableFiles() {}
+
+    /// Replaces a file's text, with mode 0600. Creates missing directories with mode 0700; existing
+    /// ones keep theirs. On Windows, the user's profile directory protects the file.
+    public static void writePrivate(Path file, String text) throws IOException {
+        createDirectory(file);
+        write(file, text, "rw-------");
+    }
+
+    /// Creates the parent directory of a file if necessary, and sets its mode to 0700.
+    public static void closeDirectory(Path file) throws IOException {
+        var directory = createDirectory(file);
+        if (isPosix(directory)) {
+            Files.setPosixFilePermissions(directory, OWNER_DIRECTORY);
+        }
+    }
+
+    private static Path createDirectory(Path file) throws IOException {
+        var directory = directory(file);
+        return isPosix(directory)
+                ? Files.createDirectories(
+                        directory, PosixFilePermissions.asFileAttribute(OWNER_DIRECTORY))
+                : Files.createDirectories(directory);
+    }
 
     /// Replaces a file's text through [#publish]. The directory must exist. The text is never
     /// visible with wider permissions.

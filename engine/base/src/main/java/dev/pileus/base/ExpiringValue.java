@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps a value that is costly to read for a limited time. Overlapping calls share one read.
-/// Thread-safe.
+/// Thread-safe. Commons IO has no such class, and it does not justify adding Guava.
 public final class ExpiringValue<T> {
 
     private final InstantSource clock;

@@ -6,22 +6,22 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.apache.commons.io.input.ProxyInputStream;
 
 /// A stream that fails once more bytes than its limit have been read. Its static methods read whole
 /// files with a limit, since a path may name a disk image or an endless device.
-public final class LimitedInput extends InputStream {
+public final class LimitedInput extends ProxyInputStream {
     /// The limit in bytes for a key, a certificate, a passphrase or a single value.
     public static final int SMALL = 1 << 20;
 
     /// The limit in bytes for settings, journals and other documents.
     public static final int DOCUMENT = 64 << 20;
 
-    private final InputStream source;
     private final long limit;
     private long seen;
 
     public LimitedInput(InputStream source, long limit) {
-        this.source = source;
+        super(source);
         this.limit = limit;
     }
 
@@ -51,26 +51,8 @@ public final class LimitedInput extends InputStream {
     }
 
     @Override
-    public int read() throws IOException {
-        int value = source.read();
-        count(value < 0 ? 0 : 1);
-        return value;
-    }
-
-    @Override
-    public int read(byte[] buffer, int offset, int length) throws IOException {
-        int count = source.read(buffer, offset, length);
-        count(Math.max(count, 0));
-        return count;
-    }
-
-    @Override
-    public void close() throws IOException {
-        source.close();
-    }
-
-    private void count(int bytes) throws LimitException {
-        seen += bytes;
+    protected void afterRead(int bytes) throws LimitException {
+        seen += Math.max(bytes, 0);
         requireWithin(seen, limit);
     }
 

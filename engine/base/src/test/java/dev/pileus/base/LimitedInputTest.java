@@ -3,6 +3,7 @@ package dev.pileus.base;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,15 @@ class LimitedInputTest {
 
         assertThat(LimitedInput.bytes(file, 100)).hasSize(100);
         assertThatThrownBy(() -> LimitedInput.bytes(file, 99))
+                .isInstanceOf(LimitedInput.LimitException.class);
+    }
+
+    @Test
+    void readsAStreamUpToItsLimit() throws IOException {
+        var content = new byte[100];
+        assertThat(new LimitedInput(new ByteArrayInputStream(content), 100).readAllBytes())
+                .hasSize(100);
+        assertThatThrownBy(new LimitedInput(new ByteArrayInputStream(content), 99)::readAllBytes)
                 .isInstanceOf(LimitedInput.LimitException.class);
     }
 

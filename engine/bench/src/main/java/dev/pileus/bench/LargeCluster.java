@@ -6,7 +6,7 @@ import com.sun.net.httpserver.HttpsServer;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
 import dev.pileus.api.StatusCode;
-import dev.pileus.base.AtomicFile;
+import dev.pileus.base.DurableFiles;
 import dev.pileus.base.Retry;
 import dev.pileus.trust.ClientCertificates;
 import dev.pileus.trust.ClientIdentity;
@@ -156,7 +156,7 @@ public final class LargeCluster {
                         "name", "large",
                         "endpoints", List.of("https://127.0.0.1:" + port),
                         "fingerprint", identity.fingerprint().hex());
-        AtomicFile.write(
+        DurableFiles.writePrivate(
                 folder.resolve("connections.json"),
                 Json.mapper().writeValueAsString(Map.of("connections", List.of(connection))));
     }

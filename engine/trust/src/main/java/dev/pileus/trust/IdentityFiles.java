@@ -1,6 +1,6 @@
 package dev.pileus.trust;
 
-import dev.pileus.base.AtomicFile;
+import dev.pileus.base.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,15 +56,15 @@ public record IdentityFiles(Path certificate, Path key) {
     /// Writes the pair, replacing each file atomically. Sets the directories to mode 0700; the key
     /// has mode 0600 from its creation.
     public void save(ClientIdentity identity) throws IOException {
-        AtomicFile.closeDirectory(key);
-        AtomicFile.closeDirectory(certificate);
+        DurableFiles.closeDirectory(key);
+        DurableFiles.closeDirectory(certificate);
         saveInSharedDirectory(identity);
     }
 
     /// Writes the pair like [#save], but into existing directories whose permissions stay
     /// unchanged.
     public void saveInSharedDirectory(ClientIdentity identity) throws IOException {
-        AtomicFile.writeBeside(key, PrivateKeyFile.text(identity.key()), OWNER_ONLY);
-        AtomicFile.writeBeside(certificate, PemCertificates.text(identity.chain()), OWNER_WRITES);
+        DurableFiles.write(key, PrivateKeyFile.text(identity.key()), OWNER_ONLY);
+        DurableFiles.write(certificate, PemCertificates.text(identity.chain()), OWNER_WRITES);
     }
 }

@@ -1,6 +1,6 @@
 package dev.pileus.trust;
 
-import dev.pileus.base.AtomicFile;
+import dev.pileus.base.DurableFiles;
 import dev.pileus.base.LimitedInput;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -52,7 +52,7 @@ public final class PemCertificates {
 
     /// Writes a chain atomically, with mode 0644. The directory must exist.
     public static void write(Path file, List<X509Certificate> chain) throws IOException {
-        AtomicFile.writeBeside(file, text(chain), "rw-r--r--");
+        DurableFiles.write(file, text(chain), "rw-r--r--");
     }
 
     /// Returns the certificates of a PEM text in their order, skipping other blocks.

@@ -1,6 +1,6 @@
 package dev.pileus.desktop.preferences;
 
-import dev.pileus.base.AtomicFile;
+import dev.pileus.base.DurableFiles;
 import dev.pileus.base.LimitedInput;
 import dev.pileus.model.connections.DamagedFiles;
 import java.io.IOException;
@@ -102,7 +102,7 @@ public final class Settings {
             setAside = moveAside(file);
         }
         try {
-            AtomicFile.write(file, json.writeValueAsString(sections));
+            DurableFiles.writePrivate(file, json.writeValueAsString(sections));
             unsaved.clear();
         } catch (IOException unwritable) {
             LOG.warn("Settings were not saved to {}: {}", file, unwritable.toString());

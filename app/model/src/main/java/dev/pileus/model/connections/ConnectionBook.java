@@ -1,6 +1,6 @@
 package dev.pileus.model.connections;
 
-import dev.pileus.base.AtomicFile;
+import dev.pileus.base.DurableFiles;
 import dev.pileus.base.LimitedInput;
 import dev.pileus.client.Endpoint;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
@@ -330,7 +330,7 @@ public final class ConnectionBook {
         }
 
         void write(ObjectNode document) throws IOException {
-            AtomicFile.write(file, JSON.writeValueAsString(document) + "\n");
+            DurableFiles.writePrivate(file, JSON.writeValueAsString(document) + "\n");
         }
     }
 }

@@ -1,6 +1,6 @@
 package dev.pileus.model.files;
 
-import dev.pileus.base.AtomicFile;
+import dev.pileus.base.DurableFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -74,7 +74,7 @@ public final class WriterLock {
 
     private FileChannel open() throws IOException {
         if (Files.notExists(file.resolveSibling("."))) {
-            AtomicFile.closeDirectory(file);
+            DurableFiles.closeDirectory(file);
         }
         var options = Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         if (!file.getFileSystem().supportedFileAttributeViews().contains("posix")) {

@@ -1,7 +1,7 @@
 package dev.pileus.model.fleet;
 
 import dev.pileus.api.Json;
-import dev.pileus.base.AtomicFile;
+import dev.pileus.base.DurableFiles;
 import dev.pileus.base.LimitedInput;
 import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.trust.Fingerprint;
@@ -58,7 +58,7 @@ final class FleetCache {
                         .put("server", facts.version());
         unknownSince.ifPresent(since -> document.put("unknown_since", since.toString()));
         try {
-            AtomicFile.write(file(entry), document + "\n");
+            DurableFiles.writePrivate(file(entry), document + "\n");
         } catch (IOException unwritable) {
             LOG.info("The last state of {} was not saved", entry.name(), unwritable);
         }

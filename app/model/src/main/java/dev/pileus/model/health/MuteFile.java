@@ -1,7 +1,7 @@
 package dev.pileus.model.health;
 
 import dev.pileus.api.Json;
-import dev.pileus.base.AtomicFile;
+import dev.pileus.base.DurableFiles;
 import dev.pileus.base.LimitedInput;
 import dev.pileus.model.connections.DamagedFiles;
 import java.io.IOException;
@@ -73,7 +73,7 @@ final class MuteFile {
         var lock = Path.of(file + ".lock");
         synchronized (IN_PROCESS) {
             if (Files.notExists(lock)) {
-                AtomicFile.write(lock, "");
+                DurableFiles.writePrivate(lock, "");
             }
             try (var channel = FileChannel.open(lock, StandardOpenOption.WRITE);
                     var _ = channel.lock()) {
@@ -93,7 +93,7 @@ final class MuteFile {
                         .put("magnitude", mute.magnitude())
                         .put("since", mute.since().toString())
                         .put("until", mute.until().toString()));
-        AtomicFile.write(file, document.toPrettyString() + "\n");
+        DurableFiles.writePrivate(file, document.toPrettyString() + "\n");
     }
 
     private static Mute mute(JsonNode entry) {

@@ -1,6 +1,6 @@
 package dev.pileus.model.history;
 
-import dev.pileus.base.AtomicFile;
+import dev.pileus.base.DurableFiles;
 import dev.pileus.model.connections.DamagedFiles;
 import dev.pileus.model.history.HistoryFault.Kind;
 import dev.pileus.model.history.HistoryStore.Read;
@@ -102,7 +102,7 @@ final class HistoryFile {
         loadLibrary();
         try {
             if (Files.notExists(path)) {
-                AtomicFile.write(path, "");
+                DurableFiles.writePrivate(path, "");
             }
         } catch (IOException failed) {
             throw unwritable(failed);
@@ -193,7 +193,7 @@ final class HistoryFile {
             if (on) {
                 Files.deleteIfExists(beside(".off"));
             } else {
-                AtomicFile.write(beside(".off"), "");
+                DurableFiles.writePrivate(beside(".off"), "");
             }
         } catch (IOException failed) {
             throw unwritable(failed);

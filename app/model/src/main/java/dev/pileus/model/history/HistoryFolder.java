@@ -1,7 +1,7 @@
 package dev.pileus.model.history;
 
 import dev.pileus.api.Certificate;
-import dev.pileus.base.AtomicFile;
+import dev.pileus.base.DurableFiles;
 import dev.pileus.base.LimitedInput;
 import dev.pileus.base.Sha256;
 import dev.pileus.model.cluster.ClusterImage;
@@ -82,12 +82,12 @@ public final class HistoryFolder {
         try {
             for (var name : names(image)) {
                 if (lookUp(name).isEmpty()) {
-                    AtomicFile.write(file(name), id);
+                    DurableFiles.writePrivate(file(name), id);
                 }
             }
             for (var name : addresses(connection).limit(8).toList()) {
                 if (!lookUp(name).equals(Optional.of(id))) {
-                    AtomicFile.write(file(name), id);
+                    DurableFiles.writePrivate(file(name), id);
                 }
             }
         } catch (IOException unwritable) {

@@ -1,7 +1,7 @@
 package dev.pileus.model.planfile;
 
 import dev.pileus.api.Json;
-import dev.pileus.base.AtomicFile;
+import dev.pileus.base.DurableFiles;
 import dev.pileus.base.LimitedInput;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -67,7 +67,7 @@ public final class AppliedPlans {
     /// @return false if an earlier run forbids this one
     boolean begin(SavedPlan plan, boolean again) throws IOException {
         var folder = folder(plan);
-        AtomicFile.closeDirectory(folder);
+        DurableFiles.closeDirectory(folder);
         try {
             Files.createDirectory(folder);
         } catch (FileAlreadyExistsException earlier) {
@@ -80,7 +80,7 @@ public final class AppliedPlans {
     }
 
     void end(SavedPlan plan, boolean done) throws IOException {
-        AtomicFile.write(
+        DurableFiles.writePrivate(
                 folder(plan).resolve(RESULT),
                 Json.mapper().writeValueAsString(new RunRecord(VERSION, time.instant(), done))
                         + "\n");

@@ -6,7 +6,7 @@ import dev.pileus.api.yaml.YamlException;
 import dev.pileus.api.yaml.YamlNode;
 import dev.pileus.api.yaml.YamlReader;
 import dev.pileus.api.yaml.YamlWriter;
-import dev.pileus.base.AtomicFile;
+import dev.pileus.base.DurableFiles;
 import dev.pileus.base.Sha256;
 import dev.pileus.model.request.Requests;
 import dev.pileus.model.resources.edits.YamlDocument;
@@ -65,8 +65,7 @@ public final class PlanFormat {
                                 file.toString(),
                                 Phrase.of("planfile.io.notAFile")));
             }
-            AtomicFile.writeBeside(
-                    Files.exists(file) ? file.toRealPath() : file, text, "rw-------");
+            DurableFiles.write(Files.exists(file) ? file.toRealPath() : file, text, "rw-------");
         } catch (IOException unwritable) {
             throw new PlanFileException(
                     Phrase.of("planfile.unwritable", file.toString(), reason(unwritable)));

@@ -1,7 +1,7 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.api.Json;
-import dev.pileus.base.AtomicFile;
+import dev.pileus.base.DurableFiles;
 import dev.pileus.base.LimitedInput;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.hosts.HostAccess;
@@ -69,7 +69,7 @@ record HostSettingsFile(Path file, String connection, List<String> addresses) {
         read();
         requireUsable(settings);
         try {
-            AtomicFile.write(
+            DurableFiles.writePrivate(
                     file,
                     Json.mapper()
                                     .valueToTree(

@@ -1,6 +1,6 @@
 package dev.pileus.model.rolling;
 
-import dev.pileus.base.AtomicFile;
+import dev.pileus.base.DurableFiles;
 import dev.pileus.base.LimitedInput;
 import dev.pileus.base.Retry;
 import dev.pileus.model.change.ErrorTexts;
@@ -138,7 +138,7 @@ final class RunStore {
 
     private void write(Path file, String text) {
         try {
-            AtomicFile.write(file, text);
+            DurableFiles.writePrivate(file, text);
 
         } catch (IOException failed) {
             throw unwritable(file, failed);
@@ -170,7 +170,7 @@ final class RunStore {
 
     private void remember(Path file) {
         try {
-            AtomicFile.write(file, cluster);
+            DurableFiles.writePrivate(file, cluster);
         } catch (IOException failed) {
             LOG.warn("Cannot write {}", file, failed);
         }
@@ -195,7 +195,7 @@ final class RunStore {
         var file = lockFile();
         var lock = new WriterLock(file);
         try {
-            AtomicFile.closeDirectory(file);
+            DurableFiles.closeDirectory(file);
             return lock.acquire() ? Optional.of(lock::release) : Optional.empty();
         } catch (IOException failed) {
             throw unwritable(file, failed);

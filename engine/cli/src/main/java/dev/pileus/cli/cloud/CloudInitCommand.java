@@ -1,6 +1,6 @@
 package dev.pileus.cli.cloud;
 
-import dev.pileus.base.AtomicFile;
+import dev.pileus.base.DurableFiles;
 import dev.pileus.cli.base.CommandException;
 import dev.pileus.cli.base.Terminal;
 import dev.pileus.cloud.plan.CloudPlan;
@@ -85,7 +85,7 @@ final class CloudInitCommand implements Runnable {
         }
         var text = CloudPreseed.write(plan.spec(), plan.survey());
         try {
-            AtomicFile.write(saveTo, text);
+            DurableFiles.writePrivate(saveTo, text);
             report.line("The answers are saved in " + saveTo + ".");
         } catch (IOException e) {
             report.line(

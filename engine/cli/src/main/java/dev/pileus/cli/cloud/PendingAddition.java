@@ -1,6 +1,6 @@
 package dev.pileus.cli.cloud;
 
-import dev.pileus.base.AtomicFile;
+import dev.pileus.base.DurableFiles;
 import dev.pileus.cli.base.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,7 +44,7 @@ record PendingAddition(Path file) {
             if (names.isEmpty()) {
                 Files.deleteIfExists(file);
             } else {
-                AtomicFile.write(file, VERSION + "\n" + String.join("\n", names) + "\n");
+                DurableFiles.writePrivate(file, VERSION + "\n" + String.join("\n", names) + "\n");
             }
         } catch (IOException e) {
             throw failure(e);

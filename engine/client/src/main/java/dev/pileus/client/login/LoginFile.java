@@ -1,7 +1,6 @@
 package dev.pileus.client.login;
 
 import dev.pileus.api.Json;
-import dev.pileus.base.AtomicFile;
 import dev.pileus.base.Deadline;
 import dev.pileus.base.DurableFiles;
 import dev.pileus.base.LimitedInput;
@@ -141,7 +140,7 @@ public final class LoginFile {
         var deadline = Deadline.in(Duration.ofSeconds(2));
         while (true) {
             try {
-                AtomicFile.write(file, json.toPrettyString() + "\n");
+                DurableFiles.writePrivate(file, json.toPrettyString() + "\n");
                 return login;
             } catch (AccessDeniedException busy) {
                 // Windows refuses to replace a file while it is being read.

@@ -1,6 +1,5 @@
 package dev.pileus.client.login;
 
-import dev.pileus.base.AtomicFile;
 import dev.pileus.base.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +18,7 @@ public final class OwnerOnlyDirectory {
     private OwnerOnlyDirectory() {}
 
     public static void createFor(Path file) throws IOException {
-        AtomicFile.closeDirectory(file);
+        DurableFiles.closeDirectory(file);
         var directory = DurableFiles.directory(file);
         var view = Files.getFileAttributeView(directory, AclFileAttributeView.class);
         if (view != null && !DurableFiles.isPosix(directory)) {

@@ -1,7 +1,7 @@
 package dev.pileus.cloud.host;
 
 import dev.pileus.api.Json;
-import dev.pileus.base.AtomicFile;
+import dev.pileus.base.DurableFiles;
 import dev.pileus.cloud.CloudException;
 import dev.pileus.cloud.Notice;
 import java.io.IOException;
@@ -57,7 +57,8 @@ final class SetupFile {
             // Creates /var/lib/pileus/cloud with the default mode, not a private one: containers
             // must traverse /var/lib/pileus to reach the engine's folder.
             Files.createDirectories(folder);
-            AtomicFile.write(file, Json.mapper().writeValueAsString(new Stored(VERSION, setup)));
+            DurableFiles.writePrivate(
+                    file, Json.mapper().writeValueAsString(new Stored(VERSION, setup)));
 
         } catch (IOException e) {
             throw new CloudException(

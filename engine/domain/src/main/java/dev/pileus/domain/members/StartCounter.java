@@ -1,6 +1,6 @@
 package dev.pileus.domain.members;
 
-import dev.pileus.base.AtomicFile;
+import dev.pileus.base.DurableFiles;
 import dev.pileus.database.Batch;
 import dev.pileus.database.Database;
 import java.io.IOException;
@@ -41,7 +41,7 @@ public final class StartCounter {
                 restored.run();
             }
             var next = Math.max(stored, local) + 1;
-            AtomicFile.write(file, "format 1\nstarts " + next + "\n");
+            DurableFiles.writePrivate(file, "format 1\nstarts " + next + "\n");
             database.write(Batch.run("UPDATE nodes SET starts = ? WHERE id = ?", next, member));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot count this start in " + file, e);

@@ -1,6 +1,6 @@
 package dev.pileus.model.backup.job;
 
-import dev.pileus.base.AtomicFile;
+import dev.pileus.base.DurableFiles;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.remotes.ClientEnvironment;
 import dev.pileus.client.remotes.ClientEnvironment.OperatingSystem;
@@ -144,7 +144,7 @@ public record BackupJob(Path configuration, ClusterConnection connection, Clock 
             journal.save(setup, Optional.of(access), clock.instant());
             for (var file : files.entrySet()) {
                 // Creates the file for its owner alone, since a proxy's URL may hold a password.
-                AtomicFile.write(file.getKey(), "");
+                DurableFiles.writePrivate(file.getKey(), "");
                 Files.writeString(file.getKey(), file.getValue(), scheduler.encoding());
             }
             var cautions =

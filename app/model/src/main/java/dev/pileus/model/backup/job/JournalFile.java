@@ -1,7 +1,7 @@
 package dev.pileus.model.backup.job;
 
 import dev.pileus.api.Json;
-import dev.pileus.base.AtomicFile;
+import dev.pileus.base.DurableFiles;
 import dev.pileus.base.LimitedInput;
 import dev.pileus.base.Retry;
 import dev.pileus.model.archives.ArchiveTransfer;
@@ -124,7 +124,7 @@ record JournalFile(Path directory) {
             var before = read().orElse(Content.empty(cluster));
             var after = change.apply(before);
             if (!after.equals(before)) {
-                AtomicFile.write(path(), tree(after).toPrettyString() + "\n");
+                DurableFiles.writePrivate(path(), tree(after).toPrettyString() + "\n");
                 deleteUnused(before, after);
                 BackupWatch.refreshAll();
             }
@@ -194,7 +194,7 @@ record JournalFile(Path directory) {
 
     void writeHoldings(long run, List<Holding> holdings) {
         try {
-            AtomicFile.write(
+            DurableFiles.writePrivate(
                     directory.resolve(run + ".json"), Json.mapper().writeValueAsString(holdings));
         } catch (IOException e) {
             throw failed(e);

@@ -1,6 +1,6 @@
 package dev.pileus.model.backup.proof;
 
-import dev.pileus.base.AtomicFile;
+import dev.pileus.base.DurableFiles;
 import dev.pileus.base.LimitedInput;
 import dev.pileus.model.backup.store.BackupStore;
 import dev.pileus.model.backup.worth.ProofResults;
@@ -23,7 +23,7 @@ record ScratchOwner(Path configuration, String cluster, String id) {
         var file = configuration.resolve(ProofResults.DIRECTORY).resolve(cluster + ".owner");
         try {
             if (Files.notExists(file)) {
-                AtomicFile.write(file, UUID.randomUUID().toString());
+                DurableFiles.writePrivate(file, UUID.randomUUID().toString());
             }
             return new ScratchOwner(configuration, cluster, LimitedInput.smallText(file).strip());
         } catch (IOException e) {

@@ -1,7 +1,7 @@
 package dev.pileus.model.backup.restore;
 
 import dev.pileus.api.Json;
-import dev.pileus.base.AtomicFile;
+import dev.pileus.base.DurableFiles;
 import dev.pileus.base.LimitedInput;
 import dev.pileus.base.Sha256;
 import dev.pileus.client.ClientException;
@@ -125,7 +125,8 @@ record RestoreJournal(Path directory) {
 
     private void write(Entry entry) {
         try {
-            AtomicFile.write(file(entry.object()), Json.mapper().writeValueAsString(entry) + "\n");
+            DurableFiles.writePrivate(
+                    file(entry.object()), Json.mapper().writeValueAsString(entry) + "\n");
         } catch (IOException e) {
             throw failure(e);
         }

@@ -1,7 +1,7 @@
 package dev.pileus.model.backup.worth;
 
 import dev.pileus.api.Json;
-import dev.pileus.base.AtomicFile;
+import dev.pileus.base.DurableFiles;
 import dev.pileus.base.LimitedInput;
 import dev.pileus.model.archives.ArchiveTransfer;
 import dev.pileus.model.backup.store.BackupStore;
@@ -81,12 +81,12 @@ public record ProofResults(Path shared, Path local) {
         }
         var text = text(kept);
         try {
-            AtomicFile.write(local, text);
+            DurableFiles.writePrivate(local, text);
         } catch (IOException e) {
             throw failed(local, e);
         }
         try {
-            AtomicFile.writeBeside(shared, text, "rw-------");
+            DurableFiles.write(shared, text, "rw-------");
         } catch (IOException readOnly) {
             LOG.info("Storing test results only in {}: {}", local, readOnly.toString());
         }

@@ -1,7 +1,7 @@
 package dev.pileus.model.history.usage;
 
 import dev.pileus.api.Json;
-import dev.pileus.base.AtomicFile;
+import dev.pileus.base.DurableFiles;
 import dev.pileus.base.LimitedInput;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.history.HistoryFolder;
@@ -54,6 +54,6 @@ public record PrometheusSetting(String address, String job) {
 
     public void write(Path file) throws IOException {
         var saved = Map.of("version", VERSION, "address", address, "job", job);
-        AtomicFile.write(file, Json.mapper().writeValueAsString(saved));
+        DurableFiles.writePrivate(file, Json.mapper().writeValueAsString(saved));
     }
 }

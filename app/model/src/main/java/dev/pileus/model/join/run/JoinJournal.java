@@ -1,7 +1,6 @@
 package dev.pileus.model.join.run;
 
 import dev.pileus.api.Json;
-import dev.pileus.base.AtomicFile;
 import dev.pileus.base.DurableFiles;
 import dev.pileus.base.LimitedInput;
 import dev.pileus.base.Sha256;
@@ -121,7 +120,7 @@ public record JoinJournal(Path file) {
         var id = file.resolveSibling(file.getFileName() + ".owner");
         try {
             if (Files.notExists(id)) {
-                AtomicFile.write(id, UUID.randomUUID().toString());
+                DurableFiles.writePrivate(id, UUID.randomUUID().toString());
             }
             return LimitedInput.smallText(id).strip();
         } catch (IOException failure) {
@@ -141,7 +140,7 @@ public record JoinJournal(Path file) {
 
     private void write(Entry entry) {
         try {
-            AtomicFile.write(file, Json.mapper().writeValueAsString(entry) + "\n");
+            DurableFiles.writePrivate(file, Json.mapper().writeValueAsString(entry) + "\n");
         } catch (IOException failure) {
             throw unusable(failure);
         }

@@ -2,7 +2,7 @@ package dev.pileus.model.repair.report;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.pileus.base.AtomicFile;
+import dev.pileus.base.DurableFiles;
 import dev.pileus.client.ThisProgram;
 import dev.pileus.model.files.WriterLock;
 import dev.pileus.model.text.LogFilter;
@@ -97,7 +97,7 @@ public final class ConsoleLog implements AutoCloseable {
 
     private static Path created(Path file) throws IOException {
         if (Files.notExists(file)) {
-            AtomicFile.write(file, "");
+            DurableFiles.writePrivate(file, "");
         }
         return file;
     }

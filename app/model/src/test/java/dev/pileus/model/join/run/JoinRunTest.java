@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.api.Instance;
-import dev.pileus.base.AtomicFile;
+import dev.pileus.base.DurableFiles;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.forecast.Guest;
@@ -66,7 +66,7 @@ class JoinRunTest {
                 "{\"version\":1,\"stage\":\"BEGUN\",\"intent\":{}}"
             })
     void aDamagedJournalIsNamedAndKept(String text) throws IOException {
-        AtomicFile.write(journal().file(), text);
+        DurableFiles.writePrivate(journal().file(), text);
         assertThatThrownBy(journal()::read)
                 .isInstanceOf(FailedException.class)
                 .hasMessageContaining("joining.journal.foreign");

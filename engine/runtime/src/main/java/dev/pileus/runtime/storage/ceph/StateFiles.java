@@ -1,8 +1,8 @@
 package dev.pileus.runtime.storage.ceph;
 
 import dev.pileus.api.ApiException;
-import dev.pileus.base.AtomicFile;
 import dev.pileus.base.DirectoryTree;
+import dev.pileus.base.DurableFiles;
 import dev.pileus.runtime.storage.MountPoints;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +31,7 @@ public final class StateFiles {
     static void write(Path file, String text) {
         try {
             MountPoints.create(Objects.requireNonNull(file.getParent()));
-            AtomicFile.write(file, text);
+            DurableFiles.writePrivate(file, text);
         } catch (IOException e) {
             throw failure(file, e);
         }

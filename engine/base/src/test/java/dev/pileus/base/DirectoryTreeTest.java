@@ -22,10 +22,21 @@ class DirectoryTreeTest {
         Files.createSymbolicLink(tree.resolve("inner/folder"), outside);
         Files.createSymbolicLink(tree.resolve("inner/file"), kept);
         Files.createSymbolicLink(tree.resolve("nowhere"), Path.of("missing"));
+        Files.createSymbolicLink(tree.resolve("loop"), Path.of("loop"));
         DirectoryTree.delete(tree);
         assertThat(tree).doesNotExist();
         assertThat(Files.getPosixFilePermissions(kept))
                 .isEqualTo(PosixFilePermissions.fromString("r--------"));
+    }
+
+    @Test
+    void deletesOnlyTheLinkIfTheRootIsOne() throws IOException {
+        var outside = Files.createDirectories(directory.resolve("outside"));
+        var kept = Files.writeString(outside.resolve("kept"), "");
+        DirectoryTree.delete(Files.createSymbolicLink(directory.resolve("link"), outside));
+        DirectoryTree.delete(Files.createSymbolicLink(directory.resolve("loose"), Path.of("none")));
+        assertThat(kept).exists();
+        assertThat(directory.toFile().list()).containsExactly("outside");
     }
 
     @Test

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.pileus.base;
-
-import org.jspecify.annotations.NullMarked;
