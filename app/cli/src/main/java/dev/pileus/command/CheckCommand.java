@@ -1,5 +1,6 @@
 package dev.pileus.command;
 
+import dev.pileus.model.cluster.TimeLimit;
 import dev.pileus.model.connections.CommandLineLogin;
 import dev.pileus.model.fleet.ClusterCheck;
 import dev.pileus.model.fleet.Fleet;
@@ -97,7 +98,7 @@ final class CheckCommand extends ConsoleCommand {
 
     private CheckResult checkInTime(Invocation invocation) throws InterruptedException {
         try {
-            return ClusterCheck.within(Duration.ofSeconds(timeout), () -> check(invocation));
+            return TimeLimit.call(Duration.ofSeconds(timeout), () -> check(invocation));
         } catch (TimeoutException late) {
             throw new CommandFailure(Phrase.of("command.check.late", timeout));
         }

@@ -16,16 +16,10 @@ import dev.pileus.model.hosts.services.HostServices;
 import dev.pileus.model.rolling.RollingRunner;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /// One run of the health checks on an open cluster, with what this computer has saved about it.
 ///
@@ -75,21 +69,5 @@ public record ClusterCheck(
                         .map(code -> new Assessment.Skipped(code, reason))
                         .toList();
         return new Assessment(at, List.of(), unchecked, List.of(), List.of(), List.of(), List.of());
-    }
-
-    /// Runs a check on its own thread, which is interrupted when the wait ends.
-    public static <T> T within(Duration limit, Callable<T> check)
-            throws InterruptedException, TimeoutException {
-        var work = new FutureTask<>(check);
-        Thread.ofVirtual().name("check").start(work);
-        try {
-            return work.get(TimeUnit.NANOSECONDS.convert(limit), TimeUnit.NANOSECONDS);
-        } catch (ExecutionException failed) {
-            throw failed.getCause() instanceof RuntimeException cause
-                    ? cause
-                    : new IllegalStateException(failed.getCause());
-        } finally {
-            work.cancel(true);
-        }
     }
 }

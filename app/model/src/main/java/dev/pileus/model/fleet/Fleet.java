@@ -4,6 +4,7 @@ import dev.pileus.client.remotes.FoundRemotes;
 import dev.pileus.model.backup.job.BackupJournal;
 import dev.pileus.model.backup.job.BackupJournals;
 import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.cluster.TimeLimit;
 import dev.pileus.model.connections.ConnectionBook;
 import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.Opening;
@@ -102,7 +103,7 @@ public final class Fleet {
                 case FleetEntry.Faulty(_, var fault) ->
                         unknown(entry, start, UnknownReason.of(fault));
                 case FleetEntry.Usable usable ->
-                        ClusterCheck.within(limit, () -> read(usable, start, ignoreMutes));
+                        TimeLimit.call(limit, () -> read(usable, start, ignoreMutes));
             };
         } catch (TimeoutException late) {
             return unknown(

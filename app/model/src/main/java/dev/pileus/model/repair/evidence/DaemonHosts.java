@@ -3,7 +3,7 @@ package dev.pileus.model.repair.evidence;
 import dev.pileus.api.Product;
 import dev.pileus.client.HostAddress;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.fleet.ClusterCheck;
+import dev.pileus.model.cluster.TimeLimit;
 import dev.pileus.model.hosts.CommandShell;
 import dev.pileus.model.hosts.HostCommands;
 import dev.pileus.model.hosts.HostRoute;
@@ -158,7 +158,7 @@ public final class DaemonHosts {
         try {
             logins.acquire();
             try {
-                return ClusterCheck.within(limit, () -> shell.run(command, input));
+                return TimeLimit.call(limit, () -> shell.run(command, input));
             } finally {
                 logins.release();
             }
