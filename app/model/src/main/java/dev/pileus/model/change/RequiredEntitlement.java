@@ -19,13 +19,7 @@ record RequiredEntitlement(
     private static final RequiredEntitlement SERVER =
             new RequiredEntitlement("server", "", "", "", "can_edit");
 
-    private static final Set<String> CLUSTER_WIDE =
-            Stream.concat(
-                            Stream.of("server", "certificate"),
-                            ResourceKinds.ALL.stream()
-                                    .filter(ResourceKind::isClusterWide)
-                                    .flatMap(kind -> kind.entityType().stream()))
-                    .collect(Collectors.toUnmodifiableSet());
+    private static final Set<String> CLUSTER_WIDE = Set.of("server", "certificate", "project", "storage_pool");
     private static final Set<String> OF_EVERY_TYPE = Set.of("can_create", "can_edit", "can_delete");
     private static final Set<String> OF_USER =
             Set.of("can_access_console", "can_exec", "can_access_files");
@@ -35,11 +29,9 @@ record RequiredEntitlement(
         if (right == Right.ADMINISTER) {
             return Optional.of(SERVER);
         }
-        var parent = ResourceKinds.of(subject).flatMap(kind -> kind.parent(subject));
-        if (parent.isPresent()) {
-            return of(Right.EDIT, parent.get());
-        }
         return switch (subject) {
+case NestedSubject nested -> of(Right.EDIT, nested.parent());
+case GrantableSubject own -> on(own.entityType(), own.project(), own.name(), right);
             case Entity.Member _, Entity.ExpectedMember _, Entity.Group _, Entity.Warning _ ->
                     Optional.of(SERVER);
             case Entity.Certificate(var fingerprint) -> on("certificate", "", fingerprint, right);
@@ -56,10 +48,11 @@ record RequiredEntitlement(
                                     pool + "/volumes/custom/" + name,
                                     location,
                                     right.entitlement));
-            default ->
-                    ResourceKinds.of(subject)
-                            .flatMap(ResourceKind::entityType)
-                            .flatMap(type -> on(type, subject.project(), subject.name(), right));
+            case Entity.Network(var project, var name) -> on("network", project, name, right);
+case Entity.Profile(var project, var name) -> on("profile", project, name, right);
+case Entity.Project(var name) -> on("project", "", name, right);
+case Entity.StoragePool(var name) -> on("storage_pool", "", name, right);
+default -> Optional.empty();
         };
     }
 

@@ -1,5 +1,6 @@
 package dev.pileus.model.networks;
 
+import dev.pileus.model.change.NestedSubject;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.text.Phrase;
@@ -15,7 +16,7 @@ public record NetworkItem(Id id, Record content, String status, List<String> use
     }
 
     /// Identifies an item. The name of a forward or load balancer is its listen address.
-    public interface Id extends Subject {
+    public interface Id extends NestedSubject {
         String network();
 
         /// Returns the only member that has the item; empty if it is cluster-wide.
@@ -23,7 +24,8 @@ public record NetworkItem(Id id, Record content, String status, List<String> use
             return "";
         }
 
-        default Entity.Network parent() {
+        @Override
+default Entity.Network parent() {
             return new Entity.Network(project(), network());
         }
 

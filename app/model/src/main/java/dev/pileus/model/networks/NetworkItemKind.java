@@ -77,10 +77,6 @@ public interface NetworkItemKind<S extends NetworkItem.Id, U extends Record>
         return item.usedBy();
     }
 
-    @Override
-    default Optional<Subject> parent(Subject subject) {
-        return Optional.of(((NetworkItem.Id) subject).parent());
-    }
 
     /// Records only events, since their URL does not tell the forwards of two members apart.
     @Override

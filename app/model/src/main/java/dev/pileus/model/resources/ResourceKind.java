@@ -75,13 +75,6 @@ public interface ResourceKind<S extends Subject, T, U extends Record> {
         return descriptor().collection().replaceFirst("s$", "").replace("s/*/", "-");
     }
 
-    /// Returns the entity type on which LXD grants entitlements for this kind, such as
-    /// `network_acl`; empty if it has none. A nested kind needs those of its [#parent] instead.
-    default Optional<String> entityType() {
-        return descriptor().collection().contains("/")
-                ? Optional.empty()
-                : Optional.of(eventNoun().replace('-', '_'));
-    }
 
     /// Returns a stock command for one resource, such as that with the verb `delete`.
     default String command(String verb, S subject, StockCommands commands) {
@@ -125,10 +118,6 @@ public interface ResourceKind<S extends Subject, T, U extends Record> {
         return false;
     }
 
-    /// Returns the resource under which one is nested. Any change of it is an edit of that parent.
-    default Optional<Subject> parent(Subject subject) {
-        return Optional.empty();
-    }
 
     default boolean isClusterWide() {
         return descriptor().feature().isEmpty();

@@ -3,6 +3,8 @@ package dev.pileus.model.resources;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.pileus.model.change.GrantableSubject;
+import dev.pileus.model.change.NestedSubject;
 import dev.pileus.api.Product;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.cluster.ClusterDefinitions;
@@ -64,19 +66,19 @@ class ResourceKindsTest {
     }
 
     @Test
-    void kindsDeclareTheWordsOfEventsAndEntitlements() {
+    void kindsDeclareTheWordsOfEvents() {
         assertThat(ResourceKinds.ALL)
-                .map(kind -> kind.eventNoun() + " " + kind.entityType().orElse("-"))
-                .contains(
-                        "image image",
-                        "network network",
-                        "network-acl network_acl",
-                        "network-forward -",
-                        "network-load-balancer -",
-                        "network-peer -",
-                        "network-sample -",
-                        "profile profile",
-                        "project project",
-                        "storage-pool storage_pool");
+                .map(kind -> kind.eventNoun())
+                .contains("image","network","network-acl","network-forward","network-load-balancer","network-peer","network-sample","profile","project","storage-pool");
+    }
+
+    @Test
+    void everyCollectionSaysWhichEntitlementsItsSubjectsNeed() {
+        for (var kind : ResourceKinds.COLLECTIONS) {
+            boolean nested = kind.descriptor().collection().contains("/");
+            assertThat(kind.descriptor().subject())
+                    .isAssignableTo(nested ? NestedSubject.class : GrantableSubject.class);
+            assertThat(kind.isClusterWide()).isFalse();
+        }
     }
 }

@@ -1,5 +1,7 @@
 package dev.pileus.model.resources;
 
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.change.NestedSubject;
 import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.Instance;
 import dev.pileus.client.ServerApi;
@@ -16,7 +18,12 @@ public record SampleKind()
     public static final Id WEB = new Id("shop", "br0", "web");
     public static final String LIST = "/1.0/networks/br0/samples";
 
-    public record Id(String project, String network, String name) implements Subject {}
+    public record Id(String project, String network, String name) implements NestedSubject {
+@Override
+public Subject parent() {
+return new Entity.Network(project, network);
+}
+}
 
     public record Sample(String project, String name, String description, List<String> usedBy) {}
 

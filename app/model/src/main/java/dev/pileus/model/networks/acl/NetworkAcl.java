@@ -2,6 +2,7 @@ package dev.pileus.model.networks.acl;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.pileus.model.change.GrantableSubject;
 import dev.pileus.base.CommaList;
 import dev.pileus.model.cluster.Subject;
 import java.util.List;
@@ -33,7 +34,12 @@ public record NetworkAcl(
     }
 
     /// Identifies an ACL.
-    public record Id(String project, String name) implements Subject {}
+    public record Id(String project, String name) implements GrantableSubject {
+@Override
+public String entityType() {
+return "network_acl";
+}
+}
 
     /// The direction in which a connection is opened, seen from the instance.
     public enum Direction {
