@@ -1,5 +1,6 @@
 package dev.pileus.command;
 
+import dev.pileus.model.backup.job.BackupAge;
 import dev.pileus.model.change.PlanBriefings;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
@@ -19,7 +20,8 @@ final class PlanText {
     static List<String> lines(PlannedChange plan, ClusterImage image, Invocation invocation) {
         var messages = invocation.messages();
         var sheet = plan.sheet(messages);
-        var briefing = PlanBriefings.of(plan, sheet, image, messages);
+        var backups = BackupAge.of(plan, image, messages.moments().now());
+        var briefing = PlanBriefings.of(plan, sheet, backups, image, messages);
         var paragraphs = new ArrayList<List<String>>();
         paragraphs.add(
                 List.of(sheet.title(), sheet.subtitle(), messages.text(briefing.headline())));

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -117,7 +118,7 @@ final class TerminalRun implements PlannedChange.Progress {
     private synchronized void end(RunResult result) {
         progressLine.clear();
         ResultBriefings.states(result).forEach(this::tell);
-        var briefing = ResultBriefings.of(result, ClusterImage.nothing());
+        var briefing = ResultBriefings.of(result, _ -> Optional.empty());
         // "Caution:" before a success would read as if that were the problem. The cautions follow.
         var first = result.outcome().remarks().getFirst();
         var head =

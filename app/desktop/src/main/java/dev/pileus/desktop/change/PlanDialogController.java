@@ -6,6 +6,7 @@ import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.shell.ShellWindow.DialogScroll;
 import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.desktop.theme.Widgets;
+import dev.pileus.model.backup.job.BackupAge;
 import dev.pileus.model.backup.job.BackupWatch;
 import dev.pileus.model.change.Briefing;
 import dev.pileus.model.change.PlanBriefings;
@@ -16,6 +17,7 @@ import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.Recheck;
 import dev.pileus.model.change.ResultBriefings;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.instances.StartRemedy;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -256,7 +258,7 @@ final class PlanDialogController {
                         .isPresent();
         var briefing =
                 execution.isEmpty() || failed
-                        ? PlanBriefings.of(change, planned, cluster.getValue(), messages)
+                        ? briefing(change, planned)
                         : PlanBriefings.ofBegun(planned, messages);
         forecast.show(briefing);
         Widgets.show(retryTitle, failed && effects.isVisible());
@@ -267,6 +269,12 @@ final class PlanDialogController {
         }
         stepsFold = execution.isEmpty() && briefing.foldsSteps();
         fold();
+    }
+
+    private Briefing briefing(PlannedChange change, PlanSheet planned) {
+        var image = cluster.getValue();
+        var backups = BackupAge.of(change, image, messages.moments().now());
+        return PlanBriefings.of(change, planned, backups, image, messages);
     }
 
     private void fold() {
@@ -340,7 +348,8 @@ final class PlanDialogController {
                 showApproval(
                         new PlanSheet.Approval(messages.text("readback.again"), true, false, ""));
             }
-            findings.show(ResultBriefings.of(result, cluster.getValue()));
+            var image = cluster.getValue();
+            findings.show(ResultBriefings.of(result, key -> StartRemedy.of(key, image)));
             var own = result.outcome().followUp().map(this::button);
             var next = offered.getFirst().next().apply(result.outcome()).map(this::button);
             followUps.getChildren().setAll(Stream.concat(own.stream(), next.stream()).toList());

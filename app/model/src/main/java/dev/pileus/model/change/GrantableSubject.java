@@ -1,4 +1,5 @@
 package dev.pileus.model.change;
+
 import dev.pileus.model.cluster.Subject;
 
 /// A subject of a project on which LXD grants entitlements.

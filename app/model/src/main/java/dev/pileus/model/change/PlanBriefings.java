@@ -1,6 +1,5 @@
 package dev.pileus.model.change;
 
-import dev.pileus.model.backup.job.BackupAge;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -11,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Decides what users read first of a plan.
+/// Builds the briefing above the steps of a plan.
 public final class PlanBriefings {
 
     private PlanBriefings() {}
@@ -19,11 +18,16 @@ public final class PlanBriefings {
     /// Returns the briefing of a plan that has not run.
     ///
     /// @param sheet the plan's own sheet
+    /// @param backups the age of the backups of what the plan destroys
     public static Briefing of(
-            PlannedChange plan, PlanSheet sheet, ClusterImage image, Messages messages) {
+            PlannedChange plan,
+            PlanSheet sheet,
+            List<Remark> backups,
+            ClusterImage image,
+            Messages messages) {
         var effects = PlanEffects.of(plan, image);
         var obstacles = plan.obstacles();
-        var backups = BackupAge.of(plan, image, messages.moments().now());
+
         var remarks =
                 Stream.of(sheet.verdicts(), sheet.remarks(), backups)
                         .flatMap(List::stream)

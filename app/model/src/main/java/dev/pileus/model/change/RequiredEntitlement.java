@@ -3,13 +3,9 @@ package dev.pileus.model.change;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Grant;
 import dev.pileus.model.cluster.Subject;
-import dev.pileus.model.resources.ResourceKind;
-import dev.pileus.model.resources.ResourceKinds;
 import dev.pileus.model.text.Phrase;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// The entitlement that LXD checks for a request, and the grants that imply it according to
 /// `lxd/auth/drivers/openfga_model.openfga`. The components are those of a [Grant]; an empty one
@@ -19,7 +15,8 @@ record RequiredEntitlement(
     private static final RequiredEntitlement SERVER =
             new RequiredEntitlement("server", "", "", "", "can_edit");
 
-    private static final Set<String> CLUSTER_WIDE = Set.of("server", "certificate", "project", "storage_pool");
+    private static final Set<String> CLUSTER_WIDE =
+            Set.of("server", "certificate", "project", "storage_pool");
     private static final Set<String> OF_EVERY_TYPE = Set.of("can_create", "can_edit", "can_delete");
     private static final Set<String> OF_USER =
             Set.of("can_access_console", "can_exec", "can_access_files");
@@ -30,8 +27,8 @@ record RequiredEntitlement(
             return Optional.of(SERVER);
         }
         return switch (subject) {
-case NestedSubject nested -> of(Right.EDIT, nested.parent());
-case GrantableSubject own -> on(own.entityType(), own.project(), own.name(), right);
+            case NestedSubject nested -> of(Right.EDIT, nested.parent());
+            case GrantableSubject own -> on(own.entityType(), own.project(), own.name(), right);
             case Entity.Member _, Entity.ExpectedMember _, Entity.Group _, Entity.Warning _ ->
                     Optional.of(SERVER);
             case Entity.Certificate(var fingerprint) -> on("certificate", "", fingerprint, right);
@@ -49,10 +46,10 @@ case GrantableSubject own -> on(own.entityType(), own.project(), own.name(), rig
                                     location,
                                     right.entitlement));
             case Entity.Network(var project, var name) -> on("network", project, name, right);
-case Entity.Profile(var project, var name) -> on("profile", project, name, right);
-case Entity.Project(var name) -> on("project", "", name, right);
-case Entity.StoragePool(var name) -> on("storage_pool", "", name, right);
-default -> Optional.empty();
+            case Entity.Profile(var project, var name) -> on("profile", project, name, right);
+            case Entity.Project(var name) -> on("project", "", name, right);
+            case Entity.StoragePool(var name) -> on("storage_pool", "", name, right);
+            default -> Optional.empty();
         };
     }
 

@@ -3,11 +3,7 @@ package dev.pileus.model.change;
 import dev.pileus.model.change.Briefing.Line;
 import dev.pileus.model.change.PlanSheet.State;
 import dev.pileus.model.change.readback.ResultFinding;
-import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.instances.PowerChange;
-import dev.pileus.model.request.InstanceRequest;
-import dev.pileus.model.request.Requests;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -17,17 +13,19 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// Decides what users read first of a plan's result.
+/// Builds the briefing of a plan's result.
 public final class ResultBriefings {
 
     private ResultBriefings() {}
 
     /// Returns the briefing of a result, which begins with what is down.
     ///
-    /// @param image the current state, in which a remedy must still be needed
-    public static Briefing of(RunResult result, ClusterImage image) {
+    /// @param remedies returns what starts an instance that is down, if the caller can offer that
+    public static Briefing of(
+            RunResult result, Function<InstanceKey, Optional<Effect.Remedy>> remedies) {
         var remarks = new ArrayList<>(new LinkedHashSet<>(result.outcome().remarks()));
         var head = remarks.removeFirst();
         var down = result.findings().stream().filter(ResultFinding::down).toList();
@@ -42,25 +40,18 @@ public final class ResultBriefings {
         var lines = new ArrayList<Line>();
         for (var finding : down) {
             if (remarks.remove(finding.remark())) {
-                lines.add(new Line(finding.remark(), List.of(), outage(finding, image)));
+                var outage = instance(finding).flatMap(key -> outage(key, remedies));
+                lines.add(new Line(finding.remark(), List.of(), outage.stream().toList()));
             }
         }
         remarks.stream().map(Line::of).sorted(Line.WORST_FIRST).forEach(lines::add);
         return Briefing.under(head, lines, List.of());
     }
 
-    private static List<Effect> outage(ResultFinding finding, ClusterImage image) {
-        return instance(finding)
-                .filter(key ->
-                        image.instance(key).filter(PowerChange.Power.START::suits).isPresent())
-                .map(ResultBriefings::stopped)
-                .stream()
-                .toList();
-    }
-
-    private static Effect stopped(InstanceKey key) {
-        var start = Requests.of(InstanceRequest.ChangePower.start(List.of(key)));
-        return Effect.stopped(Affected.of(key)).withRemedy(Phrase.of("readback.start"), start);
+    private static Optional<Effect> outage(
+            InstanceKey key, Function<InstanceKey, Optional<Effect.Remedy>> remedies) {
+        var stopped = Effect.stopped(Affected.of(key));
+        return remedies.apply(key).map(start -> stopped.withRemedy(start.title(), start.request()));
     }
 
     /// Returns the instances that do not run although they should.

@@ -2,7 +2,6 @@ package dev.pileus.model.networks;
 
 import dev.pileus.model.change.NestedSubject;
 import dev.pileus.model.cluster.Entity;
-import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 
@@ -25,7 +24,7 @@ public record NetworkItem(Id id, Record content, String status, List<String> use
         }
 
         @Override
-default Entity.Network parent() {
+        default Entity.Network parent() {
             return new Entity.Network(project(), network());
         }
 

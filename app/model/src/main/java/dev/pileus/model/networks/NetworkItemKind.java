@@ -8,7 +8,6 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Reads;
-import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.networks.acl.NetworkAcl;
 import dev.pileus.model.resources.CollectionKind;
@@ -76,7 +75,6 @@ public interface NetworkItemKind<S extends NetworkItem.Id, U extends Record>
     default List<String> usedBy(NetworkItem item) {
         return item.usedBy();
     }
-
 
     /// Records only events, since their URL does not tell the forwards of two members apart.
     @Override

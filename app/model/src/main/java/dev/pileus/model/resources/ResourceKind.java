@@ -75,7 +75,6 @@ public interface ResourceKind<S extends Subject, T, U extends Record> {
         return descriptor().collection().replaceFirst("s$", "").replace("s/*/", "-");
     }
 
-
     /// Returns a stock command for one resource, such as that with the verb `delete`.
     default String command(String verb, S subject, StockCommands commands) {
         return commands.of(descriptor().command() + " " + verb, subject.name(), subject.project());
@@ -117,7 +116,6 @@ public interface ResourceKind<S extends Subject, T, U extends Record> {
     default boolean isPermanent(Subject subject) {
         return false;
     }
-
 
     default boolean isClusterWide() {
         return descriptor().feature().isEmpty();

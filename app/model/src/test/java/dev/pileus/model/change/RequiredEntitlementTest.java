@@ -2,13 +2,14 @@ package dev.pileus.model.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.Subject;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class RequiredEntitlementTest {
-    private record Acl(String project, String name, String entityType) implements GrantableSubject {}
+    private record Acl(String project, String name, String entityType)
+            implements GrantableSubject {}
 
     private record Forward(String name, Subject parent) implements NestedSubject {}
 
@@ -24,7 +25,13 @@ class RequiredEntitlementTest {
                                 new Entity.StoragePool("fast")))
                 .map(RequiredEntitlementTest::toDelete)
                 .map(required -> required.type() + " " + required.isClusterWide())
-                .containsExactly("image false", "network false", "network_acl false", "profile false", "project true", "storage_pool true");
+                .containsExactly(
+                        "image false",
+                        "network false",
+                        "network_acl false",
+                        "profile false",
+                        "project true",
+                        "storage_pool true");
     }
 
     @Test

@@ -18,7 +18,7 @@ public final class Briefings {
     private Briefings() {}
 
     public static Briefing of(PlannedChange plan, ClusterImage image) {
-        return PlanBriefings.of(plan, plan.sheet(ENGLISH), image, ENGLISH);
+        return PlanBriefings.of(plan, plan.sheet(ENGLISH), List.of(), image, ENGLISH);
     }
 
     /// Returns the line of each effect as `KIND statement reason`.

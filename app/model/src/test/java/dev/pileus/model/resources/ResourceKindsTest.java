@@ -3,10 +3,10 @@ package dev.pileus.model.resources;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import dev.pileus.model.change.GrantableSubject;
-import dev.pileus.model.change.NestedSubject;
 import dev.pileus.api.Product;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.GrantableSubject;
+import dev.pileus.model.change.NestedSubject;
 import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Subject;
@@ -69,7 +69,17 @@ class ResourceKindsTest {
     void kindsDeclareTheWordsOfEvents() {
         assertThat(ResourceKinds.ALL)
                 .map(kind -> kind.eventNoun())
-                .contains("image","network","network-acl","network-forward","network-load-balancer","network-peer","network-sample","profile","project","storage-pool");
+                .contains(
+                        "image",
+                        "network",
+                        "network-acl",
+                        "network-forward",
+                        "network-load-balancer",
+                        "network-peer",
+                        "network-sample",
+                        "profile",
+                        "project",
+                        "storage-pool");
     }
 
     @Test

@@ -1,11 +1,11 @@
 package dev.pileus.model.resources;
 
-import dev.pileus.model.cluster.Entity;
-import dev.pileus.model.change.NestedSubject;
 import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.Instance;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.NestedSubject;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.resources.SharedKind.Impact;
@@ -19,11 +19,11 @@ public record SampleKind()
     public static final String LIST = "/1.0/networks/br0/samples";
 
     public record Id(String project, String network, String name) implements NestedSubject {
-@Override
-public Subject parent() {
-return new Entity.Network(project, network);
-}
-}
+        @Override
+        public Subject parent() {
+            return new Entity.Network(project, network);
+        }
+    }
 
     public record Sample(String project, String name, String description, List<String> usedBy) {}
 

@@ -2,9 +2,8 @@ package dev.pileus.model.networks.acl;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.pileus.model.change.GrantableSubject;
 import dev.pileus.base.CommaList;
-import dev.pileus.model.cluster.Subject;
+import dev.pileus.model.change.GrantableSubject;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -35,11 +34,11 @@ public record NetworkAcl(
 
     /// Identifies an ACL.
     public record Id(String project, String name) implements GrantableSubject {
-@Override
-public String entityType() {
-return "network_acl";
-}
-}
+        @Override
+        public String entityType() {
+            return "network_acl";
+        }
+    }
 
     /// The direction in which a connection is opened, seen from the instance.
     public enum Direction {

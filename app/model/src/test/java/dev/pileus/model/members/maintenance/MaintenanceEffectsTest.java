@@ -284,7 +284,7 @@ class MaintenanceEffectsTest {
                         new MemberRequest.Remove("m1"),
                         Contexts.listed(image, "local", List.of(volume)));
 
-        var lines = lines(PlanBriefings.of(plan, plan.sheet(ENGLISH), image, ENGLISH));
+        var lines = lines(PlanBriefings.of(plan, plan.sheet(ENGLISH), List.of(), image, ENGLISH));
 
         assertThat(lines.contains("local/data · m1 may lose hard links and ACLs")).isEqualTo(warns);
     }
@@ -311,7 +311,7 @@ class MaintenanceEffectsTest {
         var bridge = new Bridge(List.of(forward), Map.of(), false);
         var image = Observations.add(cluster.image(), new BridgeForwards(Map.of("br", bridge)));
         var plan = Requests.reviewed(request, PlanFacts.of(image, ""));
-        return PlanBriefings.of(plan, plan.sheet(ENGLISH), image, ENGLISH);
+        return PlanBriefings.of(plan, plan.sheet(ENGLISH), List.of(), image, ENGLISH);
     }
 
     private static Scene cluster(Software software, String driver) {
