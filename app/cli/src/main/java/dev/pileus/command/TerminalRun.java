@@ -2,7 +2,6 @@ package dev.pileus.command;
 
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.PlanRunner;
-import dev.pileus.model.change.PlanRuns;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.ResultBriefings;
@@ -94,7 +93,7 @@ final class TerminalRun implements PlannedChange.Progress {
         var hook = new Thread(this::stop, "stop the plan");
         Runtime.getRuntime().addShutdownHook(hook);
         try {
-            var result = PlanRuns.run(runner, plan, consent, this);
+            var result = runner.execute(plan, consent, this);
             end(result);
             return result;
         } finally {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.client.ClientSettings;
 import dev.pileus.client.ServerClient;
 import dev.pileus.model.backup.store.SavedSettings;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.live.FreshImage;
 import dev.pileus.model.request.PlanningContext;
@@ -107,7 +108,7 @@ class BackupSettingsIT {
                 var plan =
                         SettingsRequest.of(image, "core.metrics_authentication", "")
                                 .draft(image, PlanningContext.of(""));
-                ((StepPlan) plan).steps().getFirst().task().run(api);
+                ((StepPlan) plan).steps().getFirst().task().run(StepContext.detached(api));
             }
             assertThat(site.client("config show"))
                     .contains("user.api_token")

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.client.remotes.FoundRemotes;
 import dev.pileus.model.backup.restore.ImportTarget;
 import dev.pileus.model.change.Consent;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
@@ -55,12 +56,12 @@ record FaultyTransfer(Path home, Path archives) {
         return text(outcome(Kind.REFRESH, Mode.AUTO, "web", moment, _ -> fault.run()));
     }
 
-    private static String text(PlannedChange.Outcome outcome) {
+    private static String text(Outcome outcome) {
         var messages = new Messages(Language.ENGLISH, Clock.systemUTC());
         return String.join("\n", PlanText.remarks(outcome.remarks(), messages));
     }
 
-    private PlannedChange.Outcome outcome(
+    private Outcome outcome(
             Kind kind, Mode mode, String name, String moment, Consumer<AtomicBoolean> fault)
             throws Exception {
         var clock = Clock.systemUTC();

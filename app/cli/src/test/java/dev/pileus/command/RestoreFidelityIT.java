@@ -168,7 +168,7 @@ class RestoreFidelityIT {
                                 .stateDir()
                                 .resolve("storage-pools/default/containers/web"));
         try (var server = ServerClient.open(ClientSettings.unix(site.cluster().socket("m1")))) {
-            assertThatThrownBy(() -> upload.run(server))
+            assertThatThrownBy(() -> upload.run(StepContext.detached(server)))
                     .hasMessageContaining("already exists on storage");
             Files.deleteIfExists(leftover);
             upload.finish(StepContext.detached(server));

@@ -33,7 +33,7 @@ import dev.pileus.desktop.ConsoleDriver;
 import dev.pileus.desktop.change.PlanService;
 import dev.pileus.desktop.theme.Icons;
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.resources.ResourceKind;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -156,7 +156,7 @@ class HouseRulesTest {
                     .that()
                     .areAssignableTo(PlannedChange.class)
                     .or()
-                    .areAssignableTo(StepPlan.Task.class)
+                    .areAssignableTo(Task.class)
                     .should()
                     .resideInAPackage("dev.pileus.model..")
                     .because("plans are tested, and run by commands, without a window");
@@ -192,8 +192,7 @@ class HouseRulesTest {
                     .resideOutsideOfPackage("dev.pileus.model..")
                     .should()
                     .callMethodWhere(
-                            target(owner(assignableTo(StepPlan.Task.class)))
-                                    .and(target(name("run"))))
+                            target(owner(assignableTo(Task.class))).and(target(name("run"))))
                     .because("a step that runs outside of PlanRunner passes no guard");
 
     /// The methods of the client's `*Calls` classes that change nothing. Any other counts as a

@@ -10,6 +10,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.ReadBack;
 import java.util.Map;
@@ -76,7 +77,7 @@ class PlanResultsTest {
 
     private static boolean runs(JavaClass type) {
         return !type.isInterface()
-                && (type.isAssignableTo(StepPlan.Task.class)
+                && (type.isAssignableTo(Task.class)
                         || (type.isAssignableTo(PlannedChange.class)
                                 && !type.isAssignableTo(StepPlan.class)));
     }

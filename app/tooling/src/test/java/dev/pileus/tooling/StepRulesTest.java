@@ -7,21 +7,20 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static dev.pileus.tooling.HouseRulesTest.member;
 import static dev.pileus.tooling.HouseRulesTest.named;
 
-import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
 import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.pileus.client.OperationCalls;
-import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.ContextTask;
 import dev.pileus.model.change.OperationWatch;
-import dev.pileus.model.change.ReleasedTasks;
-import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.StepContext;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.forecast.scriptlet.ScriptletGuard;
 
-/// Keeps hidden arguments, and the wait for operations, in the console's adapters.
+/// Keeps the running of plans in the runner, and the wait for operations in one class.
 @AnalyzeClasses(packages = "dev.pileus", importOptions = ImportOption.DoNotIncludeTests.class)
 class StepRulesTest {
     private static final String[] CONSOLE = {
@@ -35,36 +34,37 @@ class StepRulesTest {
                     .that()
                     .resideInAnyPackage(CONSOLE)
                     .and()
-                    .doNotBelongToAnyOf(Task.class, ReleasedTasks.class, ScriptletGuard.class)
+                    .doNotBelongToAnyOf(ScriptletGuard.class)
                     .should()
                     .dependOnClassesThat(
                             assignableTo(ScopedValue.class).or(assignableTo(ThreadLocal.class)))
                     .because("no signature shows such a value, and another thread loses it");
 
     @ArchTest
-    static final ArchRule onlyAdaptersLookUpTheirContext =
+    static final ArchRule onlyTheRunnerCreatesContexts =
             noClasses()
-                    .that(not(named("ContextTask|CephRemovalPlan")))
+                    .that(not(named("PlanRunner|StepExecutor|StepContext")))
                     .should()
-                    .accessTargetWhere(member(ReleasedTasks.class, "context"))
-                    .because("internal code takes a StepContext as an argument");
+                    .accessTargetWhere(member(StepContext.class, "<init>"))
+                    .because("a plan or step with another context has passed no guard");
 
     @ArchTest
-    static final ArchRule ownCodePassesItsContextOn =
+    static final ArchRule nothingRunsInADetachedContext =
             noClasses()
+                    .that(describe("detach a context", StepRulesTest::detaches))
                     .should()
-                    .accessTargetWhere(member(Task.class, "isStopped"))
-                    .because("within a ContextTask, it would miss the user's cancellation");
+                    .accessTargetWhere(describe("a plan or step runs", StepRulesTest::runs))
+                    .because("it would pass no guard, and miss the user's cancellation");
 
     @ArchTest
-    static final ArchRule tasksRunInAContext =
+    static final ArchRule contextsStayInTheModel =
             noClasses()
                     .that()
-                    .doNotBelongToAnyOf(Task.class, ContextTask.class, ReleasedTasks.class)
+                    .resideOutsideOfPackage("dev.pileus.model..")
                     .should()
-                    .accessTargetWhere(
-                            describe("a task runs with only a server", StepRulesTest::dropsContext))
-                    .because("only StepContext.run passes the cancellation and the step on");
+                    .dependOnClassesThat()
+                    .areAssignableTo(StepContext.class)
+                    .because("the window and the command line run plans through PlanRunner");
 
     @ArchTest
     static final ArchRule oneClassWaitsForOperations =
@@ -77,15 +77,13 @@ class StepRulesTest {
                     .accessTargetWhere(member(OperationCalls.class, "await"))
                     .because("an end that was not seen is neither a success nor a failure");
 
-    private static boolean dropsContext(JavaAccess<?> access) {
+    private static boolean detaches(JavaClass type) {
+        return type.getAccessesFromSelf().stream().anyMatch(member(StepContext.class, "detached"));
+    }
+
+    private static boolean runs(JavaAccess<?> access) {
         var owner = access.getTargetOwner();
-        boolean mayNeedContext =
-                owner.isAssignableTo(ContextTask.class)
-                        || (owner.isInterface() && owner.isAssignableTo(Task.class));
-        return mayNeedContext
-                && access.getName().equals("run")
-                && access.getTarget() instanceof CodeUnitAccessTarget method
-                && !method.getRawParameterTypes().isEmpty()
-                && method.getRawParameterTypes().getFirst().isEquivalentTo(ServerApi.class);
+        return (owner.isAssignableTo(Task.class) || owner.isAssignableTo(PlannedChange.class))
+                && access.getName().matches("run|runSteps");
     }
 }

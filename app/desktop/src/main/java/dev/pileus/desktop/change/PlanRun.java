@@ -2,9 +2,9 @@ package dev.pileus.desktop.change;
 
 import dev.pileus.desktop.activity.Activity.OngoingWork;
 import dev.pileus.desktop.base.FxThread;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet.State;
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.Recheck;
 import dev.pileus.model.change.RunResult;
 import dev.pileus.model.cluster.ClusterImage;

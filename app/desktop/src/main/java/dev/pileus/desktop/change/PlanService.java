@@ -6,14 +6,13 @@ import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.model.change.Consent;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanEffects;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.PlanRunner;
-import dev.pileus.model.change.PlanRuns;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.FollowUp;
-import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.ResultBriefings;
 import dev.pileus.model.change.RunResult;
 import dev.pileus.model.change.Sources;
@@ -297,7 +296,7 @@ public final class PlanService {
         tasks.start(
                 "carry out a plan for " + subject.name(),
                 work,
-                () -> PlanRuns.run(runner, change, consent, started.run()),
+                () -> runner.execute(change, consent, started.run()),
                 result -> ended(started, job.undoes() ? result.asUndo() : result),
                 failure -> {
                     LOG.error("The plan for {} broke off", subject.name(), failure);

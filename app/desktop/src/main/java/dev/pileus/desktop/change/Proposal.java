@@ -2,10 +2,10 @@ package dev.pileus.desktop.change;
 
 import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.change.Need;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.Planner;
 import dev.pileus.model.change.Sources;
 import dev.pileus.model.cluster.ClusterImage;

@@ -2,7 +2,7 @@ package dev.pileus.desktop.settings;
 
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.shell.CountBadge;
-import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.request.SettingsRequest;
 import dev.pileus.model.settings.SettingChange;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.desktop.SampleCluster;
 import dev.pileus.desktop.shell.WindowNotice;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
@@ -75,7 +76,7 @@ class NoticeCausesTest {
     void theSummaryOfALongErrorKeepsTheCauseAtItsEnd() {
         var error = Phrase.verbatim("Failed to copy: ".repeat(100) + "no space left");
         var outcome =
-                PlannedChange.Outcome.failed(
+                Outcome.failed(
                         List.of(new Remark(Tone.DANGER, Phrase.verbatim("Not moved."), error)));
 
         assertThat(new Messages(Language.ENGLISH, Clock.systemUTC()).text(outcome.summary()))

@@ -2,16 +2,17 @@ package dev.pileus.desktop.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.client.ServerApi;
 import dev.pileus.desktop.Desktop;
 import dev.pileus.desktop.SampleCluster;
 import dev.pileus.desktop.SceneRobot;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.theme.Theme;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet;
-import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.RunResult;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.text.Language;
@@ -71,9 +72,9 @@ class PlanDialogIT {
         }
     }
 
-    private record Nothing() implements StepPlan.Task {
+    private record Nothing() implements Task {
         @Override
-        public void run(ServerApi server) {
+        public void run(StepContext context) {
             throw new IllegalStateException("Not in this test");
         }
     }

@@ -8,13 +8,13 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.archives.twins.Twins;
 import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.Affecting;
-import dev.pileus.model.change.ContextTask;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.PlacementKeys;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.ClusterImage;
@@ -164,7 +164,7 @@ public record ImportPlan(
     }
 
     private record Upload(Entity subject, Path file, String pool, String member)
-            implements ContextTask, Expecting, Affecting {
+            implements Task, Expecting, Affecting {
         @Override
         public List<Effect> effects(ClusterImage image) {
             var note =
@@ -243,7 +243,7 @@ public record ImportPlan(
     }
 
     /// Moves the imported instance to the chosen member, unless it was created there.
-    private record Move(InstanceKey instance, String member) implements ContextTask, Expecting {
+    private record Move(InstanceKey instance, String member) implements Task, Expecting {
         @Override
         public void run(StepContext context) {
             var calls = context.server().instances();

@@ -27,7 +27,7 @@ public record MissingSubject(String name) implements PlannedChange {
     }
 
     @Override
-    public Outcome run(PlanRunner.Permit permit, Progress progress) {
+    public Outcome run(StepContext context, Progress progress) {
         return Outcome.failed(obstacles());
     }
 }

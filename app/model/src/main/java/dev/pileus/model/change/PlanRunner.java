@@ -1,7 +1,6 @@
 package dev.pileus.model.change;
 
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.readback.Poller;
 import dev.pileus.model.change.readback.Postcondition;
@@ -19,11 +18,9 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,10 +30,6 @@ import org.slf4j.LoggerFactory;
 /// user consent) whether a dialog, a gesture or a command starts the plan. Thread-safe.
 public final class PlanRunner {
     private static final Logger LOG = LoggerFactory.getLogger(PlanRunner.class);
-
-    static {
-        PlanRuns.register(new InternalAccess());
-    }
 
     private final @Nullable ServerApi server;
     private final Supplier<ConnectionMark> mark;
@@ -78,20 +71,9 @@ public final class PlanRunner {
                 null, () -> ConnectionMark.NONE, new WorkEvents(), Poller.Timer.SYSTEM);
     }
 
-    /// Gives a plan access to the server. Only the runner can create a permit, so no caller can
-    /// skip its checks.
-    public static final class Permit {
-        private final @Nullable ServerApi server;
-        private final ReadBack readBack;
-
-        private Permit(@Nullable ServerApi server, ReadBack readBack) {
-            this.readBack = readBack;
-            this.server = server;
-        }
-
-        public ServerApi server() {
-            return Objects.requireNonNull(server, "This runner has no server");
-        }
+    /// Returns a runner for the same connection whose read-back uses another clock.
+    public PlanRunner withTimer(Poller.Timer other) {
+        return new PlanRunner(server, mark, events, other);
     }
 
     /// Returns why a plan would be refused; empty if it would run. Does not block.
@@ -146,7 +128,7 @@ public final class PlanRunner {
     }
 
     /// Checks the read-only and production marks for work that has a review of its own instead of a
-    /// [PlannedChange]. Grants no [Permit], with which a plan could skip its other checks.
+    /// [PlannedChange]. Grants no context, with which a plan could skip its other checks.
     ///
     /// @throws UnauthorizedException if a mark forbids the work
     public void authorize(Consent consent) {
@@ -179,7 +161,7 @@ public final class PlanRunner {
         return execute(plan, consent, progress).outcome();
     }
 
-    private RunResult execute(PlannedChange plan, Consent consent, Progress progress) {
+    public RunResult execute(PlannedChange plan, Consent consent, Progress progress) {
         var refusals = refusals(plan, consent);
         if (!refusals.isEmpty()) {
             return RunResult.of(Outcome.failed(refusals));
@@ -189,10 +171,11 @@ public final class PlanRunner {
                         new Poller(server, timer, progress::isStopped),
                         what -> progress.tell(what, -1),
                         completedSteps.computeIfAbsent(plan, _ -> new ConcurrentHashMap<>()));
+        var context = new StepContext(server, progress::isStopped, _ -> {}, readBack);
         long begun = System.nanoTime();
         Outcome outcome;
         try {
-            outcome = ReleasedTasks.run(plan, new Permit(server, readBack), progress);
+            outcome = plan.run(context, progress);
         } catch (RuntimeException thrown) {
             events.publish(PlanEvents.failure(plan).withError(ErrorTexts.of(thrown)));
             throw thrown;
@@ -225,33 +208,6 @@ public final class PlanRunner {
             throw cause != null
                     ? cause
                     : new StepPlan.FailedException(outcome.remarks().getFirst().sentences());
-        }
-    }
-
-    private static final class InternalAccess implements PlanRuns.Access {
-        @Override
-        public RunResult run(
-                PlanRunner runner, PlannedChange plan, Consent consent, Progress progress) {
-            return runner.execute(plan, consent, progress);
-        }
-
-        @Override
-        public PlanRunner withTimer(PlanRunner runner, Poller.Timer timer) {
-            return new PlanRunner(runner.server, runner.mark, runner.events, timer);
-        }
-
-        @Override
-        public ReadBack readBack(Permit permit) {
-            return permit.readBack;
-        }
-
-        @Override
-        public Outcome runSteps(
-                StepPlan plan,
-                StepContext context,
-                Progress progress,
-                Function<StepPlan.Step, ContextTask> tasks) {
-            return new StepExecutor(plan, context, progress, tasks).run();
         }
     }
 

@@ -40,10 +40,10 @@ public record Recheck(PlannedChange change, RunResult result) implements Planned
 
     /// Keeps the undo, but no other offer or row state of the first run, which may be outdated.
     @Override
-    public Outcome run(PlanRunner.Permit permit, Progress progress) {
+    public Outcome run(StepContext context, Progress progress) {
         var outcome = result.outcome();
         var report = result.report().orElseThrow();
-        PlanRuns.readBack(permit).expect(report.postconditions());
+        context.readBack().expect(report.postconditions());
         return new Outcome(
                 true,
                 report.completed(),

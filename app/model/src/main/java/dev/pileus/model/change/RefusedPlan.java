@@ -1,6 +1,5 @@
 package dev.pileus.model.change;
 
-import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Remark;
@@ -36,7 +35,7 @@ public record RefusedPlan(PlannedChange draft, Remark obstacle, boolean showsCom
     }
 
     @Override
-    public Outcome run(PlanRunner.Permit permit, Progress progress) {
+    public Outcome run(StepContext context, Progress progress) {
         return Outcome.failed(obstacles());
     }
 }

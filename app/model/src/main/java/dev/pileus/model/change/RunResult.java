@@ -1,6 +1,5 @@
 package dev.pileus.model.change;
 
-import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.change.readback.ResultReport;
 import dev.pileus.model.text.Remark;

@@ -3,33 +3,33 @@ package dev.pileus.model.change;
 import dev.pileus.api.Operation;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.change.readback.Poller;
 import dev.pileus.model.change.readback.ReadBack;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.DoubleConsumer;
+import org.jspecify.annotations.Nullable;
 
-/// What a running step or plan works with.
+/// What a running step or plan works with. Only [PlanRunner] creates the context of a plan.
 ///
+/// @param api absent in a plan that changes only files; see [#server]
 /// @param stopped whether the user has cancelled
 /// @param share receives the step's completed fraction, 0 to 1; throws a [FailedException] once the
 ///   user has cancelled
 public record StepContext(
-        ServerApi server, BooleanSupplier stopped, DoubleConsumer share, ReadBack readBack) {
-    /// Returns the context of a plan, from the arguments of its released `run` method.
-    public static StepContext of(PlanRunner.Permit permit, Progress progress) {
-        return new StepContext(
-                permit.server(), progress::isStopped, _ -> {}, PlanRuns.readBack(permit));
-    }
-
-    /// Returns a context for work that cannot be cancelled, and whose findings no plan reports.
+        @Nullable ServerApi api, BooleanSupplier stopped, DoubleConsumer share, ReadBack readBack) {
+    /// Returns a context for clearing up outside a plan. The work cannot be cancelled, and its
+    /// findings are not reported.
     public static StepContext detached(ServerApi server) {
         var readBack = new ReadBack(new Poller(server, Poller.Timer.SYSTEM, () -> false));
         return new StepContext(server, () -> false, _ -> {}, readBack);
+    }
+
+    public ServerApi server() {
+        return Objects.requireNonNull(api, "This runner has no server");
     }
 
     public boolean isStopped() {
@@ -38,7 +38,7 @@ public record StepContext(
 
     /// Returns this context for work that must end even if the user cancels, such as a restart.
     public StepContext uncancellable() {
-        return new StepContext(server, () -> false, _ -> {}, readBack);
+        return new StepContext(api, () -> false, _ -> {}, readBack);
     }
 
     /// Returns this context for requests to another cluster; the read-back keeps its own server.
@@ -47,21 +47,12 @@ public record StepContext(
     }
 
     public StepContext withShare(DoubleConsumer other) {
-        return new StepContext(server, stopped, other, readBack);
+        return new StepContext(api, stopped, other, readBack);
     }
 
     /// Returns this context for work that takes the step's progress from one fraction to another.
     public StepContext part(double from, double to) {
         return withShare(done -> share.accept(from + (to - from) * done));
-    }
-
-    /// Runs any task in this context.
-    public void run(Task task) {
-        if (task instanceof ContextTask own) {
-            own.run(this);
-        } else {
-            ReleasedTasks.run(task, this);
-        }
     }
 
     /// Waits for a request's operation, and tries to cancel it if the user cancels the plan.
@@ -77,7 +68,7 @@ public record StepContext(
     public Optional<Operation> finishWithProgress(Accepted accepted, Duration limit) {
         return accepted instanceof Accepted.Running(var operation)
                 ? Optional.of(
-                        new OperationWatch(server, operation, this::tell).finish(limit, stopped))
+                        new OperationWatch(server(), operation, this::tell).finish(limit, stopped))
                 : Optional.empty();
     }
 

@@ -3,9 +3,7 @@ package dev.pileus.model.change;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.PlanSheet.State;
-import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
-import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.change.readback.ReadBack;
@@ -37,7 +35,7 @@ final class StepExecutor {
     private final StepPlan plan;
     private final ServerApi server;
     private final Progress progress;
-    private final Function<StepPlan.Step, ? extends Task> tasks;
+    private final Function<StepPlan.Step, Task> tasks;
     private final Map<Object, State> states = new ConcurrentHashMap<>();
     private final ReadBack readBack;
     private final IdentityHashMap<StepPlan.Step, List<Postcondition>> expected =
@@ -48,7 +46,7 @@ final class StepExecutor {
             StepPlan plan,
             StepContext context,
             Progress progress,
-            Function<StepPlan.Step, ? extends Task> tasks) {
+            Function<StepPlan.Step, Task> tasks) {
         this.tasks = tasks;
         this.plan = plan;
         this.server = context.server();
@@ -161,7 +159,7 @@ final class StepExecutor {
         try {
             share.accept(0);
             var attempt = readBack.attempt(step);
-            new StepContext(server, progress::isStopped, share, attempt).run(tasks.apply(step));
+            tasks.apply(step).run(new StepContext(server, progress::isStopped, share, attempt));
             attempt.expect(expected.getOrDefault(step, List.of()));
             return new StepResult.Done();
         } catch (ClientException | UncheckedIOException refusal) {

@@ -1,8 +1,6 @@
 package dev.pileus.model.change;
 
-import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.PlannedChange.FollowUp;
-import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.cluster.state.ShutdownLimit;
 import dev.pileus.model.cluster.state.ShutdownLimit.Stopping;
@@ -13,9 +11,6 @@ import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
-import java.util.function.DoubleConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -104,34 +99,6 @@ public interface StepPlan extends PlannedChange {
         public PlanSheet.Row row(Messages messages) {
             return new PlanSheet.Row(
                     this, subject, messages.text(action), "", messages.text(effect), "", Tone.OK);
-        }
-    }
-
-    /// The requests of a step. Implemented by records, so that equal plans are equal.
-    interface Task {
-        /// Reports whether the user has cancelled the plan; bound while a task runs.
-        ScopedValue<BooleanSupplier> STOPPED = ScopedValue.newInstance();
-
-        /// The callback by which a running step reports that it succeeded with a different result
-        /// than planned. Available only while the step's task is running.
-        ScopedValue<Consumer<Phrase>> DIFFERENCES = ScopedValue.newInstance();
-
-        /// Sends the requests and blocks until they have completed.
-        ///
-        /// @throws dev.pileus.client.ClientException if a request fails or is rejected
-        /// @throws FailedException if the server accepted a request but could not complete it
-        void run(ServerApi server);
-
-        /// Runs the task and reports its progress; by default, reports none.
-        ///
-        /// @param share receives the completed fraction, 0 to 1
-        default void run(ServerApi server, DoubleConsumer share) {
-            run(server);
-        }
-
-        /// Returns whether the user has cancelled the plan; false outside a running task.
-        static boolean isStopped() {
-            return STOPPED.isBound() && STOPPED.get().getAsBoolean();
         }
     }
 
@@ -235,7 +202,12 @@ public interface StepPlan extends PlannedChange {
     }
 
     @Override
-    default Outcome run(PlanRunner.Permit permit, Progress progress) {
-        return new StepExecutor(this, StepContext.of(permit, progress), progress, Step::task).run();
+    default Outcome run(StepContext context, Progress progress) {
+        return runSteps(context, progress, Step::task);
+    }
+
+    /// Runs the steps with other tasks than their own, which may share state for one run.
+    default Outcome runSteps(StepContext context, Progress progress, Function<Step, Task> tasks) {
+        return new StepExecutor(this, context, progress, tasks).run();
     }
 }

@@ -5,10 +5,11 @@ import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.Identifying;
-import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.change.Outcome;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.ClusterImage;
@@ -273,9 +274,9 @@ public record DefinitionPlan(
         /// Defines the pool or network on one member. Ignores an "already defined" error, since the
         /// console's copy of the cluster state may be stale.
         @Override
-        public void run(ServerApi server) {
+        public void run(StepContext context) {
             try {
-                wanted.define(server, member);
+                wanted.define(context.server(), member);
             } catch (ClientException refusal) {
                 if (!String.valueOf(refusal.getMessage()).contains(THERE_ALREADY)) {
                     throw refusal;
@@ -296,8 +297,8 @@ public record DefinitionPlan(
     private record Correct(DefinitionRequest wanted, String member)
             implements CreationTask, Expecting {
         @Override
-        public void run(ServerApi server) {
-            wanted.correct(server, member);
+        public void run(StepContext context) {
+            wanted.correct(context.server(), member);
         }
 
         @Override
@@ -316,7 +317,8 @@ public record DefinitionPlan(
         private static final int NAMED = 10;
 
         @Override
-        public void run(ServerApi server) {
+        public void run(StepContext context) {
+            var server = context.server();
             if (wanted.kind() == Kind.POOL) {
                 refuseUnplannedErasures(server);
                 disks.confirm();

@@ -7,9 +7,9 @@ import dev.pileus.api.NewImage;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.ContextTask;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.Trouble.TroubleException;
@@ -193,7 +193,7 @@ public record ImageImport(
 
     private record Fetch(
             Source source, String project, String alias, AtomicReference<String> uploaded)
-            implements ContextTask, Expecting {
+            implements Task, Expecting {
         @Override
         public void run(StepContext context) {
             var server = context.server();

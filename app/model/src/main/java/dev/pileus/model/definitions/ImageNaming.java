@@ -1,8 +1,9 @@
 package dev.pileus.model.definitions;
 
 import dev.pileus.api.ImageAlias;
-import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.Entity;
@@ -46,7 +47,8 @@ public record ImageNaming(
     private record Change(Entity.Image image, String alias, boolean isRemoval)
             implements Task, Expecting {
         @Override
-        public void run(ServerApi server) {
+        public void run(StepContext context) {
+            var server = context.server();
             if (isRemoval) {
                 server.images().unname(image.project(), alias);
             } else {

@@ -2,8 +2,9 @@ package dev.pileus.model.definitions;
 
 import dev.pileus.api.Profile.NewProfile;
 import dev.pileus.api.Project.NewProject;
-import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.Entity;
@@ -74,7 +75,8 @@ public record ProfileOrProject(
     private record Make(Entity wanted, String description, Map<String, String> config)
             implements Task, Expecting {
         @Override
-        public void run(ServerApi server) {
+        public void run(StepContext context) {
+            var server = context.server();
             switch (wanted) {
                 case Entity.Profile(var project, var name) ->
                         server.profiles()

@@ -3,10 +3,10 @@ package dev.pileus.model.definitions;
 import dev.pileus.api.InstanceUpdate;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.api.StorageVolume.NewVolume;
-import dev.pileus.model.change.ContextTask;
 import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.VolumeSteps;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
@@ -189,7 +189,7 @@ public record VolumeChange(
     }
 
     private record Change(Kind kind, String pool, StorageVolume volume, String target, String path)
-            implements ContextTask, Expecting {
+            implements Task, Expecting {
         @Override
         public void run(StepContext context) {
             var volumes = context.server().volumes();

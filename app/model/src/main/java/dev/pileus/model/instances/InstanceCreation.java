@@ -6,10 +6,10 @@ import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.api.NewInstance;
 import dev.pileus.api.Profile.ProfileUpdate;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.ContextTask;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.expected.ExpectedInstance;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
@@ -203,7 +203,7 @@ public record InstanceCreation(
     }
 
     private record Create(String project, NewInstance wanted, String target)
-            implements ContextTask, Expecting {
+            implements Task, Expecting {
         @Override
         public void run(StepContext context) {
             var server = context.server();
@@ -267,7 +267,7 @@ public record InstanceCreation(
         }
     }
 
-    private record Start(InstanceKey instance) implements ContextTask, Expecting {
+    private record Start(InstanceKey instance) implements Task, Expecting {
         @Override
         public void run(StepContext context) {
             var server = context.server();

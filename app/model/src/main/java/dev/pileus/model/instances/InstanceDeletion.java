@@ -3,11 +3,11 @@ package dev.pileus.model.instances;
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.client.ClientException;
-import dev.pileus.model.change.ContextTask;
 import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.Step;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.power.InstanceStop;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
@@ -148,7 +148,7 @@ public record InstanceDeletion(List<Doomed> instances, StockCommands commands) i
                 .toList();
     }
 
-    private record Delete(Doomed instance) implements ContextTask, Expecting {
+    private record Delete(Doomed instance) implements Task, Expecting {
         private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
         @Override

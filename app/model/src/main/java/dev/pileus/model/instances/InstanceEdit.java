@@ -4,11 +4,11 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.api.InstanceSnapshot.NewSnapshot;
 import dev.pileus.api.InstanceUpdate;
-import dev.pileus.model.change.ContextTask;
 import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.PlacementKeys;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.expected.ExpectedInstance;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
@@ -168,7 +168,7 @@ public record InstanceEdit(
     }
 
     private record Edit(Kind kind, InstanceKey instance, String name, List<String> volumes)
-            implements ContextTask, Expecting {
+            implements Task, Expecting {
         @Override
         public void run(StepContext context) {
             var calls = context.server().instances();

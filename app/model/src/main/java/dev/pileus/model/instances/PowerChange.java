@@ -4,11 +4,11 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.api.StatusCode;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.ContextTask;
 import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.expected.ExpectedInstance;
 import dev.pileus.model.change.expected.ExpectedStatus;
 import dev.pileus.model.change.power.InstanceStop;
@@ -160,7 +160,7 @@ public record PowerChange(
     }
 
     private record Change(InstanceKey instance, Power power, boolean force)
-            implements ContextTask, Expecting {
+            implements Task, Expecting {
         private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
         @Override

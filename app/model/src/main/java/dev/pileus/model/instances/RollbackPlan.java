@@ -3,10 +3,11 @@ package dev.pileus.model.instances;
 import dev.pileus.client.ClientException;
 import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.Identifying;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanFacts;
-import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanWrapper;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.request.ChangeRequest;
@@ -87,9 +88,9 @@ public record RollbackPlan(StepPlan draft, LaterSnapshots need, LaterSnapshots.F
 
     /// Reads the snapshots again, and restores only if no others than the shown ones would go.
     @Override
-    public Outcome run(PlanRunner.Permit permit, Progress progress) {
+    public Outcome run(StepContext context, Progress progress) {
         try {
-            var now = need.read(permit.server());
+            var now = need.read(context.server());
             if (!now.names().isEmpty() && !now.equals(later)) {
                 return refusal(Phrase.of("instances.later.changed", names(now)));
             }
@@ -97,7 +98,7 @@ public record RollbackPlan(StepPlan draft, LaterSnapshots need, LaterSnapshots.F
             progress.failed(unread);
             return refusal(FailedException.wordsOf(unread));
         }
-        return draft.run(permit, progress);
+        return draft.run(context, progress);
     }
 
     private Outcome refusal(Phrase reason) {

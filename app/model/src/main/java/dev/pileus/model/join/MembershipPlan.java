@@ -5,11 +5,11 @@ import dev.pileus.model.change.Affecting;
 import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.Identifying;
-import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet;
-import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.Resuming;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.cluster.ClusterImage;
@@ -339,17 +339,17 @@ public record MembershipPlan(
     }
 
     @Override
-    public Outcome run(PlanRunner.Permit permit, Progress progress) {
+    public Outcome run(StepContext context, Progress progress) {
         var journal = work.orElseThrow().journal();
         try {
-            return journal.exclusively(() -> runAndForget(permit, progress, journal));
+            return journal.exclusively(() -> runAndForget(context, progress, journal));
         } catch (FailedException unusable) {
             return Outcome.failed(List.of(new Remark(Tone.DANGER, unusable.words())));
         }
     }
 
-    private Outcome runAndForget(PlanRunner.Permit permit, Progress progress, JoinJournal journal) {
-        var outcome = StepPlan.super.run(permit, progress);
+    private Outcome runAndForget(StepContext context, Progress progress, JoinJournal journal) {
+        var outcome = StepPlan.super.run(context, progress);
         if (outcome.isDone()) {
             journal.close();
         } else {

@@ -1,11 +1,10 @@
 package dev.pileus.model.join;
 
 import dev.pileus.api.Project;
-import dev.pileus.model.change.ContextTask;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Step;
-import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.join.check.PoolSetup;
@@ -214,7 +213,7 @@ record MembershipSteps(JoinRun run) {
     ///
     /// @param identities those of the plan that the user has accepted
     private record Begin(MembershipRequest request, JoinRun run, List<String> identities)
-            implements ContextTask {
+            implements Task {
         @Override
         public void run(StepContext context) {
             archives(run).forEach(archive -> archive.verify(context));

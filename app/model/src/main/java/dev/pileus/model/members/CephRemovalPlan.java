@@ -9,10 +9,10 @@ import dev.pileus.cloud.removal.CephRemoval;
 import dev.pileus.cloud.removal.RemovalCheck;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.PlanSheet;
-import dev.pileus.model.change.ReleasedTasks;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.Step;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
@@ -23,7 +23,6 @@ import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.Set;
-import java.util.function.DoubleConsumer;
 
 /// The part of a member's removal that takes it out of the Pileus-managed Ceph cluster.
 public sealed interface CephRemovalPlan {
@@ -185,24 +184,19 @@ public sealed interface CephRemovalPlan {
     ///
     /// @param force whether the member is lost for good, with its instances
     record Part(String member, CephRemoval.Step step, CephServices services, boolean force)
-            implements StepPlan.Task {
+            implements Task {
         public Part(String member, CephRemoval.Step step, CephServices services) {
             this(member, step, services, false);
         }
 
         @Override
-        public void run(ServerApi server) {
-            run(server, _ -> {});
-        }
-
-        @Override
-        public void run(ServerApi server, DoubleConsumer share) {
+        public void run(StepContext context) {
+            var server = context.server();
             if (!force && step.requiresEmptyMember()) {
                 requireNoInstances(server);
             }
             try {
-                CephRemoval.of(server, services, member)
-                        .run(step, progress(ReleasedTasks.context(server).withShare(share)));
+                CephRemoval.of(server, services, member).run(step, progress(context));
             } catch (CloudException e) {
                 throw new StepPlan.FailedException(NoticeWords.of(e.notice()));
             }

@@ -4,8 +4,9 @@ import dev.pileus.api.ClusterGroup;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.resources.stored.Stored;
@@ -21,10 +22,10 @@ import java.util.TreeSet;
 /// Sends the API requests that create, change or delete a cluster group for a [GroupEdit].
 record GroupEditTask(GroupEdit edit) implements Task, Expecting {
     @Override
-    public void run(ServerApi server) {
+    public void run(StepContext context) {
         var gone = new ArrayList<String>();
         try {
-            run(server, gone);
+            run(context.server(), gone);
         } catch (ClientException failure) {
             if (gone.isEmpty()) {
                 throw failure;

@@ -4,10 +4,11 @@ import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.Affecting;
 import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.Effect;
-import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlanWrapper;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.hosts.services.HostService;
 import dev.pileus.model.hosts.services.HostServices;
@@ -159,10 +160,10 @@ public record HostServicePlan(
     }
 
     @Override
-    public PlannedChange.Outcome run(PlanRunner.Permit permit, PlannedChange.Progress progress) {
-        var outcome = draft.run(permit, progress);
+    public Outcome run(StepContext context, PlannedChange.Progress progress) {
+        var outcome = draft.run(context, progress);
         return outcome.isDone()
-                ? new PlannedChange.Outcome(
+                ? new Outcome(
                         true,
                         both(outcome.remarks(), warnings),
                         outcome.states(),

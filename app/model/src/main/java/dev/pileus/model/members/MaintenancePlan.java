@@ -1,10 +1,11 @@
 package dev.pileus.model.members;
 
 import dev.pileus.model.change.DataIdentity;
-import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlanSheet.State;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.forecast.maintenance.Plan;
@@ -77,8 +78,8 @@ public record MaintenancePlan(Plan plan, StockCommands commands, String domain, 
     }
 
     @Override
-    public Outcome run(PlanRunner.Permit permit, Progress progress) {
-        return decoded().run(permit, progress);
+    public Outcome run(StepContext context, Progress progress) {
+        return decoded().run(context, progress);
     }
 
     private MemberMaintenance decoded() {

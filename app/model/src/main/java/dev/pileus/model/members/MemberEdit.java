@@ -1,12 +1,12 @@
 package dev.pileus.model.members;
 
 import dev.pileus.api.MemberUpdate;
-import dev.pileus.client.ServerApi;
 import dev.pileus.cloud.ServiceAddress;
 import dev.pileus.model.change.PlannedChange.FollowUp;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.ClusterImage;
@@ -342,8 +342,9 @@ public record MemberEdit(
     /// @param undoes whether this is an undo, which fails rather than overwrite a later change
     private record Update(Change change, boolean undoes) implements Task, Expecting {
         @Override
-        public void run(ServerApi server) {
-            server.members()
+        public void run(StepContext context) {
+            context.server()
+                    .members()
                     .change(
                             change.member(),
                             present -> {

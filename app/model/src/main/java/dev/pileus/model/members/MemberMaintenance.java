@@ -1,7 +1,7 @@
 package dev.pileus.model.members;
 
 import dev.pileus.model.change.DataIdentity;
-import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlanSheet.State;
 import dev.pileus.model.change.PlannedChange;
@@ -152,8 +152,7 @@ public record MemberMaintenance(
     }
 
     @Override
-    public Outcome run(PlanRunner.Permit permit, Progress progress) {
-        var context = StepContext.of(permit, progress);
+    public Outcome run(StepContext context, Progress progress) {
         var readBack = context.readBack();
         var judged = new ConcurrentHashMap<InstanceKey, Optional<Judgement>>();
         var took = new AtomicReference<>(Duration.ZERO);

@@ -2,9 +2,9 @@ package dev.pileus.model.members;
 
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.ContextTask;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.VolumeSteps;
 import dev.pileus.model.change.expected.ExpectedInstance;
 import dev.pileus.model.change.expected.ExpectedMaintenance;
@@ -25,7 +25,7 @@ import java.util.List;
 public final class RemovalTasks {
     private RemovalTasks() {}
 
-    record Carry(VolumeMove move, String target) implements ContextTask {
+    record Carry(VolumeMove move, String target) implements Task {
         private static final Duration TIMEOUT = Duration.ofHours(6);
 
         @Override
@@ -34,7 +34,7 @@ public final class RemovalTasks {
         }
     }
 
-    public record Evacuate(MaintenanceForecast<EvacuationPlan> forecast) implements ContextTask {
+    public record Evacuate(MaintenanceForecast<EvacuationPlan> forecast) implements Task {
         @Override
         public void run(StepContext context) {
             var readBack = context.readBack();
@@ -68,7 +68,7 @@ public final class RemovalTasks {
         }
     }
 
-    record Remove(String member, boolean force, Quorum after) implements ContextTask, Expecting {
+    record Remove(String member, boolean force, Quorum after) implements Task, Expecting {
         @Override
         public List<Postcondition> postconditions() {
             return List.of(new ExpectedRemoval(member, after));

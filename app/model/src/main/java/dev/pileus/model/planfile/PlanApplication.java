@@ -1,12 +1,11 @@
 package dev.pileus.model.planfile;
 
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanFacts;
-import dev.pileus.model.change.PlanRunner;
-import dev.pileus.model.change.PlanRuns;
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.Resuming;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.power.StopMarks;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.planfile.PlanFile.Consequence;
@@ -159,7 +158,7 @@ public final class PlanApplication {
 
     /// Runs the plan and records that it was applied. The record is written before the first
     /// request; if that fails, the plan does not run.
-    Outcome run(PlannedChange plan, PlanRunner.Permit permit, Progress progress) {
+    Outcome run(PlannedChange plan, StepContext context, Progress progress) {
         try {
             if (!applied.begin(file, again || begun || resumes(plan))) {
                 return Outcome.failed(
@@ -170,10 +169,9 @@ public final class PlanApplication {
                     List.of(Remark.danger("planfile.applied.unwritable", unwritable.toString())));
         }
         begun = true;
-        var outcome = plan.run(permit, progress);
+        var outcome = plan.run(context, progress);
         try {
-            applied.end(
-                    file, outcome.isDone() && PlanRuns.readBack(permit).confirm().isAsPlanned());
+            applied.end(file, outcome.isDone() && context.readBack().confirm().isAsPlanned());
         } catch (IOException unwritable) {
             // Only logs that the run's result could not be saved: the record written at its start
             // already marks the plan file as run.

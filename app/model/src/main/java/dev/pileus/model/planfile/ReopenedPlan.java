@@ -1,11 +1,11 @@
 package dev.pileus.model.planfile;
 
 import dev.pileus.model.change.DataIdentity;
-import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -106,7 +106,7 @@ public record ReopenedPlan(
     }
 
     @Override
-    public Outcome run(PlanRunner.Permit permit, Progress progress) {
-        return application.run(current, permit, progress);
+    public Outcome run(StepContext context, Progress progress) {
+        return application.run(current, context, progress);
     }
 }

@@ -2,16 +2,15 @@ package dev.pileus.model.repair;
 
 import dev.pileus.api.Product;
 import dev.pileus.client.HostAddress;
-import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.Affecting;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.HostChange;
 import dev.pileus.model.change.MicroCloud;
-import dev.pileus.model.change.PlanRunner;
-import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
-import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.hosts.AdminCommands;
 import dev.pileus.model.hosts.CommandShell;
@@ -93,8 +92,8 @@ public record AddressChange(
     /// Runs the address change. After a failure no daemon is started, since some members may have
     /// the new addresses and others the old ones; the outcome reports this.
     @Override
-    public Outcome run(PlanRunner.Permit permit, Progress progress) {
-        var outcome = StepPlan.super.run(permit, new RepairProgress(progress, edit()));
+    public Outcome run(StepContext context, Progress progress) {
+        var outcome = StepPlan.super.run(context, new RepairProgress(progress, edit()));
         if (!RepairProgress.isDone(outcome, check()) || RepairProgress.isDone(outcome, start())) {
             return outcome;
         }
@@ -172,7 +171,7 @@ public record AddressChange(
             List<MovingMember> members, String command, Optional<AdminCommands> closedLog)
             implements Task {
         @Override
-        public void run(ServerApi server) {
+        public void run(StepContext context) {
             MovingMember.onEach(
                     members,
                     member -> {
@@ -196,7 +195,7 @@ public record AddressChange(
         }
 
         @Override
-        public void run(ServerApi server) {
+        public void run(StepContext context) {
             MovingMember.onEach(members, this::check);
         }
 

@@ -7,12 +7,12 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.Affecting;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.HostChange;
-import dev.pileus.model.change.PlanRunner;
-import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.hosts.AdminCommands;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
@@ -151,10 +151,10 @@ public record DatabaseRepair(
     /// Runs the recovery. If a failure or a cancellation ends it while the daemon is stopped,
     /// starts the daemon again. The outcome says whether the daemon runs.
     @Override
-    public Outcome run(PlanRunner.Permit permit, Progress progress) {
-        var outcome = StepPlan.super.run(permit, new RepairProgress(progress, recover()));
+    public Outcome run(StepContext context, Progress progress) {
+        var outcome = StepPlan.super.run(context, new RepairProgress(progress, recover()));
         if (outcome.isDone()) {
-            return recovered(outcome, permit.server());
+            return recovered(outcome, context.server());
         }
         if (!RepairProgress.isDone(outcome, check())) {
             return outcome;
@@ -170,7 +170,7 @@ public record DatabaseRepair(
         if (RepairProgress.isDone(outcome, recover())) {
             state.add(Phrase.of("repair.recovered", name()));
             state.add(aftermath());
-            markLost(permit.server()).ifPresent(state::add);
+            markLost(context.server()).ifPresent(state::add);
         }
         return RepairProgress.saying(outcome, state);
     }
@@ -239,7 +239,8 @@ public record DatabaseRepair(
         }
 
         @Override
-        public void run(ServerApi server) {
+        public void run(StepContext context) {
+            var server = context.server();
             var probes =
                     prober.equals(NETWORK)
                             ? AnsweringMembers.probeOver(server.route(), members)

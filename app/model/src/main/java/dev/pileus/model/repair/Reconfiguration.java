@@ -1,8 +1,8 @@
 package dev.pileus.model.repair;
 
-import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.hosts.AdminCommands;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
 import dev.pileus.model.text.Phrase;
@@ -57,7 +57,7 @@ record Reconfiguration(List<MovingMember> members, AdminCommands commands, Strin
     }
 
     @Override
-    public void run(ServerApi server) {
+    public void run(StepContext context) {
         members.stream()
                 .filter(this::hasArchive)
                 .findFirst()

@@ -1,7 +1,7 @@
 package dev.pileus.model.repair;
 
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet.State;
-import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.text.Phrase;

@@ -6,11 +6,10 @@ import dev.pileus.client.ClientException;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.ContextTask;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Step;
-import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.hosts.AdminCommands;
 import dev.pileus.model.hosts.CommandShell;
 import dev.pileus.model.text.Phrase;
@@ -90,7 +89,7 @@ final class RepairSteps {
 
     private record Command(CommandShell shell, String command) implements Task {
         @Override
-        public void run(ServerApi server) {
+        public void run(StepContext context) {
             output(shell, command, "");
         }
     }
@@ -100,7 +99,7 @@ final class RepairSteps {
     ///
     /// @param addresses new addresses of members, which the client does not know yet
     /// @param member the member on which the repair ran, if it was a single one
-    record Verify(List<String> addresses, Optional<Inspection> member) implements ContextTask {
+    record Verify(List<String> addresses, Optional<Inspection> member) implements Task {
         private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
         private static final int ATTEMPTS = 60;
 

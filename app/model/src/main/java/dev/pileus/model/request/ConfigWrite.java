@@ -3,9 +3,9 @@ package dev.pileus.model.request;
 import dev.pileus.api.MemberUpdate;
 import dev.pileus.client.ServerApi;
 import dev.pileus.cloud.ServiceAddress;
-import dev.pileus.model.change.ContextTask;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.Subject;
@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Set;
 
 /// Sends a [ConfigChange] to the server.
-record ConfigWrite(ConfigChange change) implements ContextTask, Expecting {
+record ConfigWrite(ConfigChange change) implements Task, Expecting {
 
     @Override
     public void run(StepContext context) {

@@ -13,7 +13,6 @@ import dev.pileus.cloud.CephServices;
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.PlanRunner;
-import dev.pileus.model.change.PlanRuns;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.RunResult;
@@ -286,7 +285,7 @@ final class ApiClusterAccess implements ClusterAccess {
         // The run has already compared the plan's cautions with the accepted ones.
         var consent = consent(Consent.to(plan), production);
         return inBackground(
-                plan.plan().member(), () -> PlanRuns.run(runner, plan, consent, new Unshown()));
+                plan.plan().member(), () -> runner.execute(plan, consent, new Unshown()));
     }
 
     @Override

@@ -2,8 +2,9 @@ package dev.pileus.model.settings;
 
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.state.ClusterKeys;
@@ -158,10 +159,10 @@ public record SettingsPlan(
     }
 
     @Override
-    public Outcome run(PlanRunner.Permit permit, Progress progress) {
-        var outcome = StepPlan.super.run(permit, progress);
+    public Outcome run(StepContext context, Progress progress) {
+        var outcome = StepPlan.super.run(context, progress);
         return outcome.isDone()
-                ? new Outcome(true, outcome.remarks(), outcome.states(), undo(permit.server()))
+                ? new Outcome(true, outcome.remarks(), outcome.states(), undo(context.server()))
                 : outcome;
     }
 

@@ -5,7 +5,9 @@ import dev.pileus.base.Retry;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.change.readback.Reading;
@@ -21,8 +23,7 @@ import java.util.Optional;
 /// Writes keys of one scope in one request, unless one of them has changed meanwhile.
 ///
 /// @param member empty for the cluster-wide keys
-record SettingsWrite(String member, List<SettingChange> changes)
-        implements StepPlan.Task, Expecting {
+record SettingsWrite(String member, List<SettingChange> changes) implements Task, Expecting {
 
     private static final int ATTEMPTS = 3;
     private static final int PRECONDITION_FAILED = 412;
@@ -34,9 +35,12 @@ record SettingsWrite(String member, List<SettingChange> changes)
     /// Writes the keys, and rereads and retries after a 412, since a concurrent change of another
     /// key is no conflict.
     @Override
-    public void run(ServerApi server) {
+    public void run(StepContext context) {
         Retry.immediately(ATTEMPTS)
-                .run(() -> write(server), ClientException.class, SettingsWrite::isOutdated);
+                .run(
+                        () -> write(context.server()),
+                        ClientException.class,
+                        SettingsWrite::isOutdated);
     }
 
     private void write(ServerApi server) {

@@ -48,7 +48,7 @@ record ArchiveCopy(ServerApi target, Path folder) {
                             false,
                             new StockCommands(source.server().server().get().product(), ""),
                             Optional.empty());
-            source.part(0, EXPORTED).run(export.steps().getFirst().task());
+            export.steps().getFirst().task().run(source.part(0, EXPORTED));
             return send(original, importer.apply(file), source.part(EXPORTED, 1), target);
         } finally {
             try {

@@ -3,13 +3,12 @@ package dev.pileus.model.transfer;
 import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.backup.run.StagedExports;
-import dev.pileus.model.change.PlanRunner;
-import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Step;
-import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.definitions.VolumeChange;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -32,7 +31,6 @@ final class CopyRun {
     private static final Duration ABANDONED = Duration.ofDays(2);
 
     private final TransferSurvey survey;
-    private final PlanRunner.Permit permit;
     private final ServerApi target;
     private final SendProgress progress;
     private final StepContext afterSteps;
@@ -60,7 +58,7 @@ final class CopyRun {
         DISCARD;
 
         @Override
-        public void run(ServerApi server) {
+        public void run(StepContext context) {
             throw new IllegalStateException("A stage runs only as a part of its plan");
         }
 
@@ -91,12 +89,11 @@ final class CopyRun {
         }
     }
 
-    CopyRun(TransferSurvey survey, PlanRunner.Permit permit, ServerApi target, Progress progress) {
+    CopyRun(TransferSurvey survey, StepContext context, ServerApi target, Progress progress) {
         this.survey = survey;
-        this.permit = permit;
         this.target = target;
         this.progress = new SendProgress(progress, Stage.SEND.step(survey));
-        afterSteps = StepContext.of(permit, progress).uncancellable();
+        afterSteps = context.uncancellable();
         var begun = survey.copying().time().instant();
         unfinished = new UnfinishedCopies(survey, target, begun);
         incoming = new IncomingCopy(survey, target, unfinished);
@@ -137,7 +134,7 @@ final class CopyRun {
         switch (stage) {
             case CAPTURE -> {
                 var moment = survey.copying().moment().orElseThrow();
-                archives = Optional.of(moment.take(permit, context, progress.progress()));
+                archives = Optional.of(moment.take(context, progress.progress()));
                 noteSnapshots(context.server());
             }
             case SEND -> send(context);

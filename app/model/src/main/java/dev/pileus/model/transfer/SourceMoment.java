@@ -12,7 +12,6 @@ import dev.pileus.model.backup.store.BackupScope;
 import dev.pileus.model.backup.store.Capture;
 import dev.pileus.model.backup.store.StoredBackup;
 import dev.pileus.model.change.Effect;
-import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.Sources;
@@ -103,7 +102,7 @@ record SourceMoment(BackupPlan plan, Path folder) {
     /// Writes the archives; blocks. The caller must [#delete] them, also after a failure.
     ///
     /// @throws FailedException unless all are whole and of one moment
-    Archives take(PlanRunner.Permit permit, StepContext context, Progress progress) {
+    Archives take(StepContext context, Progress progress) {
         var stored = new AtomicReference<StoredBackup>();
         var completion =
                 new BackupPlan.Completion() {
@@ -118,7 +117,7 @@ record SourceMoment(BackupPlan plan, Path folder) {
                         // Needs no record: the outcome has the reason.
                     }
                 };
-        var outcome = plan.run(permit, withoutRows(progress), completion);
+        var outcome = plan.run(context, withoutRows(progress), completion);
         var backup = stored.get();
         if (context.isStopped()) {
             throw new FailedException(Phrase.of("plan.stopped"));

@@ -1,15 +1,14 @@
 package dev.pileus.model.transfer;
 
 import dev.pileus.model.change.Affecting;
-import dev.pileus.model.change.ContextTask;
 import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.Effect;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanRunner;
-import dev.pileus.model.change.PlanRuns;
-import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.definitions.VolumeChange;
@@ -191,7 +190,7 @@ public record TransferPlan(
     }
 
     @Override
-    public Outcome run(PlanRunner.Permit permit, Progress progress) {
+    public Outcome run(StepContext context, Progress progress) {
         ClusterConnection target;
         try {
             target = survey.target().openForChange();
@@ -200,12 +199,11 @@ public record TransferPlan(
                     List.of(new Remark(Tone.DANGER, text("failed"), unopened.words())));
         }
         try (target) {
-            var context = StepContext.of(permit, progress);
             if (survey.swaps()) {
-                var run = new CopyRun(survey, permit, target.api(), progress);
-                Function<Step, ContextTask> stages =
+                var run = new CopyRun(survey, context, target.api(), progress);
+                Function<Step, Task> stages =
                         step -> attempt -> run.run((CopyRun.Stage) step.task(), attempt);
-                return run.supervise(() -> PlanRuns.runSteps(this, context, progress, stages));
+                return run.supervise(() -> runSteps(context, progress, stages));
             }
             var run =
                     new TransferRun(
@@ -213,9 +211,8 @@ public record TransferPlan(
                             context,
                             target.api(),
                             new SendProgress(progress, step(Stage.SEND)));
-            Function<Step, ContextTask> stages =
-                    step -> attempt -> run.run((Stage) step.task(), attempt);
-            return run.supervise(() -> PlanRuns.runSteps(this, context, progress, stages));
+            Function<Step, Task> stages = step -> attempt -> run.run((Stage) step.task(), attempt);
+            return run.supervise(() -> runSteps(context, progress, stages));
         }
     }
 }

@@ -4,10 +4,10 @@ import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.archives.twins.AutostartHold;
 import dev.pileus.model.change.ErrorTexts;
-import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.ReadBack;
 import dev.pileus.model.change.readback.ResultReport;
 import dev.pileus.model.cluster.InstanceKey;
@@ -74,7 +74,7 @@ final class TransferRun {
         DELETE;
 
         @Override
-        public void run(ServerApi server) {
+        public void run(StepContext context) {
             throw new IllegalStateException("A stage runs only as a part of its plan");
         }
     }

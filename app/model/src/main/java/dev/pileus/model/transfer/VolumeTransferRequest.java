@@ -2,7 +2,6 @@ package dev.pileus.model.transfer;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.model.backup.restore.ImportTarget;
-import dev.pileus.model.change.ContextTask;
 import dev.pileus.model.change.Footprint;
 import dev.pileus.model.change.Need;
 import dev.pileus.model.change.PlanFacts;
@@ -10,6 +9,7 @@ import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.Sources;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
@@ -146,7 +146,7 @@ public record VolumeTransferRequest(
 
     /// The step that sends the volume, with what was read for it.
     public record Sending(String source, VolumeCopy volume, TransferTarget target, Path folder)
-            implements ContextTask {
+            implements Task {
         String title() {
             return target.name() + ":" + volume.copyTitle();
         }

@@ -23,7 +23,7 @@ class OutcomeTest {
 
     private static String summary(String detail) {
         var remark = new Remark(Tone.DANGER, Phrase.verbatim("Failed."), Phrase.verbatim(detail));
-        return new PlannedChange.Outcome(false, List.of(remark), Map.of(), Optional.empty())
+        return new Outcome(false, List.of(remark), Map.of(), Optional.empty())
                 .summary()
                 .in(new Messages(Language.ENGLISH, Clock.systemUTC()));
     }

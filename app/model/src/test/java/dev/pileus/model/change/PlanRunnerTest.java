@@ -77,7 +77,7 @@ class PlanRunnerTest {
 
     @Test
     void returnsAFailureThatGivesNoReason() {
-        var failed = PlannedChange.Outcome.failed(List.of());
+        var failed = Outcome.failed(List.of());
         var plan =
                 new PlannedChange() {
                     @Override
@@ -86,8 +86,7 @@ class PlanRunnerTest {
                     }
 
                     @Override
-                    public PlannedChange.Outcome run(
-                            PlanRunner.Permit permit, PlannedChange.Progress progress) {
+                    public Outcome run(StepContext context, PlannedChange.Progress progress) {
                         return failed;
                     }
                 };

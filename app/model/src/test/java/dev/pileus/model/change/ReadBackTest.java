@@ -3,11 +3,9 @@ package dev.pileus.model.change;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.client.ClientSettings;
-import dev.pileus.client.ServerApi;
 import dev.pileus.client.ServerClient;
 import dev.pileus.model.change.PlanSheet.State;
 import dev.pileus.model.change.PlannedChange.FollowUp;
-import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.FakeTimer;
@@ -162,7 +160,7 @@ class ReadBackTest {
     void aRetryAcceptsWhatTheUserChangedToMendAFailure() {
         var mended = new AtomicBoolean();
         var stated = new Check(_ -> mended.get() ? STOPPED : ResultFinding.holds());
-        StepPlan.Task start =
+        Task start =
                 _ -> {
                     if (!mended.get()) {
                         throw new StepPlan.FailedException(Phrase.verbatim("A bad key."));
@@ -182,36 +180,30 @@ class ReadBackTest {
 
     @Test
     void aRetryKeepsWhatASkippedStepHadFoundByItself() {
-        var plan =
-                new Sample(
-                        List.of(
-                                step(
-                                        "a",
-                                        (ContextTask)
-                                                context -> context.readBack().found(STOPPED))));
+        var plan = new Sample(List.of(step("a", context -> context.readBack().found(STOPPED))));
         earlier = run(plan).outcome().states();
 
         assertThat(verdict(run(plan))).isEqualTo(Verdict.DIFFERS);
     }
 
     @Test
-    void aProgramsOwnTaskPassesTheContextToATaskThatItWraps() {
+    void aTaskPassesTheContextToATaskThatItWraps() {
         cancelsAfterSending = true;
-        ContextTask wrapped =
+        Task wrapped =
                 context -> {
                     sent.incrementAndGet();
                     assertThat(context.isStopped()).isTrue();
                     context.readBack().found(STOPPED);
                 };
-        var own = step("a", api -> wrapped.run(api));
+        var own = step("a", context -> wrapped.run(context.part(0, 1)));
 
         assertThat(run(new Sample(List.of(own))).findings()).containsExactly(STOPPED.inRow(own));
     }
 
     @Test
-    void aProgramsOwnPlanKeepsTheReadBackOfWhatItWraps() {
+    void aPlanKeepsTheReadBackOfWhatItWraps() {
         var noted = ResultFinding.noted(Phrase.verbatim("web is on m3."));
-        ContextTask task = context -> context.readBack().found(noted);
+        Task task = running -> running.readBack().found(noted);
         var wrapped = plan(_ -> STOPPED);
         var own =
                 new PlannedChange() {
@@ -221,9 +213,9 @@ class ReadBackTest {
                     }
 
                     @Override
-                    public Outcome run(PlanRunner.Permit permit, Progress progress) {
-                        task.run(permit.server());
-                        return wrapped.run(permit, progress);
+                    public Outcome run(StepContext context, Progress progress) {
+                        task.run(context);
+                        return wrapped.run(context, progress);
                     }
                 };
 
@@ -305,7 +297,7 @@ class ReadBackTest {
                 List.<Postcondition>of(
                         new Check(_ -> STOPPED),
                         new Check(_ -> ResultFinding.differs(NOTHING, NOTHING).soFar()));
-        StepPlan.Task failing =
+        Task failing =
                 _ -> {
                     throw new StepPlan.FailedException(Phrase.verbatim("Failed."), NOTHING);
                 };
@@ -327,7 +319,7 @@ class ReadBackTest {
     }
 
     private RunResult run(PlannedChange plan) {
-        return PlanRuns.run(runner, plan, Consent.NONE, new Attempt());
+        return runner.execute(plan, Consent.NONE, new Attempt());
     }
 
     private static Verdict verdict(RunResult result) {
@@ -344,7 +336,7 @@ class ReadBackTest {
         return new Sample(List.of(step("a", new Send(sent, List.of(new Check(check))))));
     }
 
-    private static StepPlan.Step step(String name, StepPlan.Task task) {
+    private static StepPlan.Step step(String name, Task task) {
         return new StepPlan.Step(name, NOTHING, NOTHING, "", task);
     }
 
@@ -361,9 +353,9 @@ class ReadBackTest {
     }
 
     private record Send(AtomicInteger sent, List<Postcondition> postconditions)
-            implements StepPlan.Task, Expecting {
+            implements Task, Expecting {
         @Override
-        public void run(ServerApi server) {
+        public void run(StepContext context) {
             sent.incrementAndGet();
         }
     }

@@ -38,11 +38,7 @@ class StepExecutorTest {
         var difference = Phrase.verbatim("web is on m3");
         var step =
                 new StepPlan.Step(
-                        "a",
-                        nothing,
-                        nothing,
-                        "",
-                        _ -> StepPlan.Task.DIFFERENCES.get().accept(difference));
+                        "a", nothing, nothing, "", context -> context.readBack().note(difference));
         try (var server = ServerClient.open(ClientSettings.unix(Path.of("/nowhere")))) {
             var outcome =
                     new PlanRunner(server, () -> ConnectionMark.NONE)

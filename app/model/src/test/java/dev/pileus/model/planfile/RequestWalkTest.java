@@ -10,7 +10,6 @@ import dev.pileus.client.ServerCalls.Permission;
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.PlanRunner;
-import dev.pileus.model.change.PlanRuns;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.Planner;
@@ -211,7 +210,7 @@ class RequestWalkTest {
                 var events = new ArrayList<String>();
                 connection.workEvents().subscribe(event -> events.add(event.action()));
                 var plan = plan(sample);
-                var runner = PlanRuns.withTimer(PlanRunner.of(connection), new FakeTimer());
+                var runner = PlanRunner.of(connection).withTimer(new FakeTimer());
 
                 var failure = catchThrowable(() -> runner.runOrThrow(plan, Consent.to(plan)));
 

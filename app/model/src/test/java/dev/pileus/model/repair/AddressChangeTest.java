@@ -4,7 +4,7 @@ import static dev.pileus.model.repair.StandInHost.ENGLISH;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Product;
-import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;

@@ -10,7 +10,8 @@ import dev.pileus.api.Product;
 import dev.pileus.client.ClientSettings;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.ServerClient;
-import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.change.Outcome;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
@@ -195,7 +196,7 @@ class DatabaseRepairTest {
                     ServerClient.open(
                             ClientSettings.https(
                                     endpoints, ServerTrust.pinned(identity.fingerprint()), null))) {
-                assertThatThrownBy(() -> check.run(client))
+                assertThatThrownBy(() -> check.run(StepContext.detached(client)))
                         .satisfies(failure ->
                                 assertThat(StepPlan.FailedException.wordsOf(failure))
                                         .isEqualTo(Phrase.of("repair.hasLeader")));

@@ -10,6 +10,7 @@ import dev.pileus.api.StorageVolume;
 import dev.pileus.model.archives.BackupArchive;
 import dev.pileus.model.archives.ImportPlan;
 import dev.pileus.model.change.Consent;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
@@ -362,7 +363,7 @@ class ArchiveRequestIT {
     }
 
     /// @param reported is called at each report of progress
-    private static PlannedChange.Outcome attempt(
+    private static Outcome attempt(
             LiveRequests console,
             ChangeRequest request,
             BooleanSupplier stopped,

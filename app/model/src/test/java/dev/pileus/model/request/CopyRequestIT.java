@@ -232,10 +232,10 @@ class CopyRequestIT {
     private static void assertMarkedUntilStart(
             LiveRequests console, CopyRequest request, InstanceKey afterwards) {
         var steps = ((StepPlan) plan(console, request)).steps();
-        steps.getFirst().task().run(console.client);
+        steps.getFirst().task().run(StepContext.detached(console.client));
         var moved = get(console, afterwards);
         assertThat(PauseMark.of(moved).filter(mark -> mark.holds(moved))).isPresent();
-        steps.getLast().task().run(console.client);
+        steps.getLast().task().run(StepContext.detached(console.client));
         assertThat(get(console, afterwards).config()).doesNotContainKey(PauseMark.KEY);
     }
 

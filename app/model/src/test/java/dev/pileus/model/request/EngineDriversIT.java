@@ -6,6 +6,7 @@ import dev.pileus.api.StoragePool;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.model.archives.ImportPlan;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Peers;
@@ -152,7 +153,9 @@ class EngineDriversIT {
                                                 prefix + member,
                                                 "lvm.thinpool_name",
                                                 "thin"));
-        lvm.steps().subList(0, MEMBERS.size()).forEach(step -> step.task().run(console.client));
+        lvm.steps()
+                .subList(0, MEMBERS.size())
+                .forEach(step -> step.task().run(StepContext.detached(console.client)));
         assertThat(console.client.storagePools().getAt("m2", "thin").config())
                 .containsEntry("lvm.vg_name", prefix + "m2");
     }

@@ -4,7 +4,7 @@ import static dev.pileus.model.request.LiveRequests.said;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.ClusterGroup;
-import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.Peers;
 import dev.pileus.testkit.LxdCluster;

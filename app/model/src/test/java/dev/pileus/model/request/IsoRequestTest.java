@@ -11,6 +11,7 @@ import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.Planner;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
@@ -92,7 +93,7 @@ class IsoRequestTest {
                                 .answers("/1.0/instances/vm", machine)
                                 .answers("/1.0/storage-pools/local/volumes/custom", volumes);
                 var client = script.client()) {
-            plan.steps().getFirst().task().run(client);
+            plan.steps().getFirst().task().run(StepContext.detached(client));
 
             assertThat(script.requests())
                     .filteredOn(request -> !request.startsWith("GET"))

@@ -5,13 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.client.ServerClient;
 import dev.pileus.model.change.Consent;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.PlanRunner;
-import dev.pileus.model.change.PlanRuns;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.Planner;
 import dev.pileus.model.change.RunResult;
 import dev.pileus.model.change.readback.Poller;
@@ -78,8 +77,8 @@ public final class LiveRequests implements AutoCloseable, PlannedChange.Progress
     }
 
     RunResult result(PlannedChange plan, Poller.Timer timer) {
-        var runner = PlanRuns.withTimer(new PlanRunner(client, () -> ConnectionMark.NONE), timer);
-        return PlanRuns.run(runner, plan, Consent.to(plan), this);
+        var runner = new PlanRunner(client, () -> ConnectionMark.NONE).withTimer(timer);
+        return runner.execute(plan, Consent.to(plan), this);
     }
 
     public Outcome attempt(PlannedChange plan, PlannedChange.Progress progress) {

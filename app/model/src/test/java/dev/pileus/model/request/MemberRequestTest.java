@@ -6,7 +6,7 @@ import static dev.pileus.model.request.SampleImages.lxd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.MemberUpdate;
-import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.members.MemberEdit;
 import dev.pileus.model.text.Remark;
@@ -97,11 +97,11 @@ class MemberRequestTest {
                         .draft(image, PlanningContext.of(""));
         var undo = (StepPlan) edit.followUp().orElseThrow().change().apply(image);
         var remarks = List.of(new Remark(Tone.OK, undo.text("done")));
-        var done = new PlannedChange.Outcome(true, remarks, Map.of(), undo.followUp());
+        var done = new Outcome(true, remarks, Map.of(), undo.followUp());
 
         assertThat(PlanCase.ENGLISH.text(done.asUndo().summary()))
                 .isEqualTo("Undone. Changed m2: failure domain a → default.");
         assertThat(done.followUp()).isEmpty();
-        assertThat(PlannedChange.Outcome.failed(remarks).asUndo().remarks()).isEqualTo(remarks);
+        assertThat(Outcome.failed(remarks).asUndo().remarks()).isEqualTo(remarks);
     }
 }

@@ -7,6 +7,7 @@ import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.Planner;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.members.Briefings;
 import dev.pileus.model.networks.ForwardKind;
@@ -187,7 +188,11 @@ class PublishedPortsTest extends PortFixture {
                     file);
             var opened = PlanFormat.open(file).request();
             assertThat(Requests.of(opened)).isEqualTo(request);
-            ((StepPlan) opened.plan(image, context)).steps().getFirst().task().run(client);
+            ((StepPlan) opened.plan(image, context))
+                    .steps()
+                    .getFirst()
+                    .task()
+                    .run(StepContext.detached(client));
             assertThat(script.requests().getLast())
                     .startsWith("PUT")
                     .contains("\"later\":1", "\"weight\":3", "\"listen_port\":\"9\"");

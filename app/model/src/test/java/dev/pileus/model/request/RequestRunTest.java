@@ -8,6 +8,7 @@ import dev.pileus.api.StatusCode;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
@@ -243,7 +244,7 @@ class RequestRunTest {
         return PlanCase.ENGLISH.text(outcome(request).summary());
     }
 
-    private PlannedChange.Outcome outcome(ChangeRequest request) {
+    private Outcome outcome(ChangeRequest request) {
         var volume = VolumeChange.fresh("default", "data", "", StorageVolume.FILESYSTEM).on("m1");
         var context = PlanningContext.of("").withVolumes(Map.of("fast", List.of(volume)));
         var plan = request.plan(planned, context);

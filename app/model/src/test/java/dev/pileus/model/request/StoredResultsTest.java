@@ -7,7 +7,6 @@ import dev.pileus.api.Product;
 import dev.pileus.api.Profile.ProfileUpdate;
 import dev.pileus.client.ServerClient;
 import dev.pileus.model.change.Consent;
-import dev.pileus.model.change.PlanRuns;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.readback.FakeTimer;
@@ -263,7 +262,7 @@ class StoredResultsTest implements PlannedChange.Progress {
 
     /// Runs a plan that must end with a verdict, and returns its remarks.
     private String said(Verdict verdict, PlannedChange plan) {
-        var result = PlanRuns.run(new FakeTimer().runner(client), plan, Consent.to(plan), this);
+        var result = new FakeTimer().runner(client).execute(plan, Consent.to(plan), this);
         var outcome = result.outcome();
         var said = LiveRequests.said(outcome.remarks());
         assertThat(result.report().map(ResultReport::verdict)).as(said).contains(verdict);

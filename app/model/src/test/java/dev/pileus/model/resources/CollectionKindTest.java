@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.pileus.api.ConfigUpdate;
 import dev.pileus.client.ServerClient;
 import dev.pileus.model.change.Consent;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.PlanRunner;
@@ -143,11 +144,11 @@ class CollectionKindTest {
                 image, new ResourceLists.Observer().observe(client, image, InstantSource.system()));
     }
 
-    private PlannedChange.Outcome undo(PlannedChange.Outcome outcome, ClusterImage image) {
+    private Outcome undo(Outcome outcome, ClusterImage image) {
         return run(outcome.followUp().orElseThrow().change().apply(image));
     }
 
-    private PlannedChange.Outcome run(PlannedChange plan) {
+    private Outcome run(PlannedChange plan) {
         return new PlanRunner(client, () -> ConnectionMark.NONE)
                 .run(
                         plan,

@@ -7,6 +7,7 @@ import dev.pileus.api.Product;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.GrantableSubject;
 import dev.pileus.model.change.NestedSubject;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Subject;
@@ -50,7 +51,7 @@ class ResourceKindsTest {
             for (var step :
                     DefinitionDeletion.of(List.of(entity), ClusterDefinitions.NONE, COMMANDS)
                             .steps()) {
-                step.task().run(client);
+                step.task().run(StepContext.detached(client));
             }
             assertThat(script.requests())
                     .map(request -> request.replaceFirst(" \\{.*", ""))

@@ -2,7 +2,7 @@ package dev.pileus.model.rolling;
 
 import dev.pileus.client.route.SshProblem;
 import dev.pileus.cloud.CephServices;
-import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.RunResult;
 import dev.pileus.model.change.power.InstanceCommand;
 import dev.pileus.model.change.power.ReadinessCheck;

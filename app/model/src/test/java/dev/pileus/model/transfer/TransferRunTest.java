@@ -15,6 +15,7 @@ import dev.pileus.model.archives.twins.AutostartHold;
 import dev.pileus.model.backup.restore.ArchiveImport;
 import dev.pileus.model.backup.restore.ImportTarget;
 import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.StepContext;
@@ -213,7 +214,7 @@ class TransferRunTest {
                                                     run.run(stage, context);
                                                 }
                                             });
-                                    return PlannedChange.Outcome.failed(
+                                    return Outcome.failed(
                                             List.of(
                                                     new Remark(
                                                             Tone.DANGER, ErrorTexts.of(failure))));

@@ -10,11 +10,11 @@ import dev.pileus.model.archives.ArchiveTransfer;
 import dev.pileus.model.backup.run.LiveExport;
 import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.Affecting;
-import dev.pileus.model.change.ContextTask;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.InstanceKey;
@@ -216,7 +216,7 @@ public record ExportPlan(
         return new FailedException(Phrase.of("exports.file.unwritable", file.toString(), reason));
     }
 
-    private record Export(ExportPlan plan) implements ContextTask {
+    private record Export(ExportPlan plan) implements Task {
         @Override
         public void run(StepContext context) {
             try {

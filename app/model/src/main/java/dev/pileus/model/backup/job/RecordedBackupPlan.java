@@ -7,10 +7,10 @@ import dev.pileus.model.backup.store.StoredBackup;
 import dev.pileus.model.change.Affecting;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.Identifying;
-import dev.pileus.model.change.PlanRunner;
-import dev.pileus.model.change.PlanRuns;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.cluster.ClusterImage;
@@ -93,10 +93,10 @@ public record RecordedBackupPlan(
     }
 
     @Override
-    public Outcome run(PlanRunner.Permit permit, Progress progress) {
+    public Outcome run(StepContext context, Progress progress) {
         try (var recorder = recording.get()) {
             return backup.run(
-                    permit,
+                    context,
                     progress,
                     new BackupPlan.Completion() {
                         @Override
@@ -104,7 +104,7 @@ public record RecordedBackupPlan(
                             recorder.wrote(stored);
                             if (stored.isComplete()) {
                                 // The store was read again to tell that state.
-                                PlanRuns.readBack(permit)
+                                context.readBack()
                                         .found(
                                                 ResultFinding.holds(
                                                         Phrase.of("backup.readback", stored.id())));

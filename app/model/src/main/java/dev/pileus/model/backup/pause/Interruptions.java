@@ -30,7 +30,7 @@ public final class Interruptions implements AutoCloseable {
     /// Starts nothing yet.
     ///
     /// @param connection tells the watchdog how to connect
-    /// @param api the server of the plan's permit
+    /// @param api the server of the plan's context
     public Interruptions(ClusterConnection connection, ServerApi api, InstantSource time) {
         this(api, time, () -> Watchdog.start(Watchdog.command(), connection.handover()));
     }

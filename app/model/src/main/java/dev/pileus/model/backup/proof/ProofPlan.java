@@ -8,7 +8,7 @@ import dev.pileus.model.backup.store.BackupOmission;
 import dev.pileus.model.backup.store.ItemTitles;
 import dev.pileus.model.backup.store.StoredBackup;
 import dev.pileus.model.change.Identifying;
-import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.StepContext;
@@ -268,9 +268,9 @@ public final class ProofPlan implements PlannedChange, Identifying {
     }
 
     @Override
-    public Outcome run(PlanRunner.Permit permit, Progress progress) {
+    public Outcome run(StepContext context, Progress progress) {
         var outcome =
-                new ProofRun(StepContext.of(permit, progress), progress, choice, project, time)
+                new ProofRun(context, progress, choice, project, time)
                         .run(owner, trials, request.limit(), gaps(), ids());
         ended.run();
         return outcome;

@@ -9,8 +9,9 @@ import dev.pileus.model.backup.files.ArchivedFile;
 import dev.pileus.model.backup.files.FileIndex;
 import dev.pileus.model.backup.files.ItemArchive;
 import dev.pileus.model.backup.putback.FileComparison.Change;
-import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.change.readback.Reading;
@@ -39,7 +40,7 @@ import java.util.function.DoubleConsumer;
 /// Writes entries of an archive into an instance, once the archive's checksum has matched, and
 /// reads them back. Uses SFTP, since `POST …/files` truncates a file first, follows links, and
 /// ignores the owner and mode for a file that exists.
-public final class PutBackTask implements StepPlan.Task, Expecting, Postcondition {
+public final class PutBackTask implements Task, Expecting, Postcondition {
     private static final int NAMED = 5;
 
     private final InstanceKey instance;
@@ -88,12 +89,8 @@ public final class PutBackTask implements StepPlan.Task, Expecting, Postconditio
     }
 
     @Override
-    public void run(ServerApi server) {
-        run(server, _ -> {});
-    }
-
-    @Override
-    public void run(ServerApi server, DoubleConsumer share) {
+    public void run(StepContext context) {
+        var share = context.share();
         try (var spool = new Spool()) {
             double stored = Math.max(1, archive().item().bytes());
             index.read(
@@ -107,7 +104,7 @@ public final class PutBackTask implements StepPlan.Task, Expecting, Postconditio
                     },
                     read -> share.accept(read / stored / 2));
             overSftp(
-                    server,
+                    context.server(),
                     instance,
                     sftp -> {
                         requireAsPlanned(comparison.compare(sftp::lstat));

@@ -11,11 +11,11 @@ import dev.pileus.model.archives.ArchiveSource;
 import dev.pileus.model.archives.ArchiveTransfer;
 import dev.pileus.model.archives.twins.TwinDevices;
 import dev.pileus.model.backup.store.BackupItem;
-import dev.pileus.model.change.ContextTask;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.PlacementKeys;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 
 /// Creates an instance, a custom volume or a bucket from an archive, on a chosen member and never
 /// in place of another.
-public sealed interface ArchiveImport extends ContextTask {
+public sealed interface ArchiveImport extends Task {
     Duration TIMEOUT = Duration.ofHours(24);
 
     /// The progress (0 to 1) at which the upload is complete.

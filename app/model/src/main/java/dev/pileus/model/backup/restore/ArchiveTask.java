@@ -10,11 +10,11 @@ import dev.pileus.model.backup.store.BackupItem;
 import dev.pileus.model.backup.store.BackupVerifier;
 import dev.pileus.model.backup.store.StoredBackup;
 import dev.pileus.model.change.Affecting;
-import dev.pileus.model.change.ContextTask;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.PlacementKeys;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.ClusterImage;
@@ -39,7 +39,7 @@ record ArchiveTask(
         RestoreJournal journal,
         List<Postcondition> postconditions,
         List<ClusterGroup> groups)
-        implements ContextTask, Expecting, Affecting {
+        implements Task, Expecting, Affecting {
     /// The progress (0 to 1) at which the checksum is known.
     private static final double VERIFIED = 0.15;
 
@@ -122,7 +122,7 @@ record ArchiveTask(
     }
 
     /// Starts an instance, provided that it is the restored one.
-    record Start(ImportTarget target, RestoreJournal journal) implements ContextTask, Expecting {
+    record Start(ImportTarget target, RestoreJournal journal) implements Task, Expecting {
         @Override
         public List<Postcondition> postconditions() {
             return List.of(target.expecting(true));

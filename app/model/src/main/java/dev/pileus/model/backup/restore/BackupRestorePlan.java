@@ -3,9 +3,9 @@ package dev.pileus.model.backup.restore;
 import dev.pileus.model.backup.store.StoredBackup;
 import dev.pileus.model.change.Footprint;
 import dev.pileus.model.change.Identifying;
-import dev.pileus.model.change.PlanRunner;
-import dev.pileus.model.change.PlanRuns;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.change.readback.ResultReport;
@@ -188,15 +188,13 @@ public record BackupRestorePlan(
     }
 
     @Override
-    public Outcome run(PlanRunner.Permit permit, Progress progress) {
+    public Outcome run(StepContext context, Progress progress) {
         Outcome outcome;
         try (var _ = backup.hold()) {
-            outcome = StepPlan.super.run(permit, progress);
+            outcome = StepPlan.super.run(context, progress);
         }
         var report =
-                Optional.of(outcome)
-                        .filter(Outcome::isDone)
-                        .map(_ -> PlanRuns.readBack(permit).confirm());
+                Optional.of(outcome).filter(Outcome::isDone).map(_ -> context.readBack().confirm());
         // The journal lets the next run start again what has not kept running.
         if (report.filter(ResultReport::isAsPlanned).isPresent()) {
             restored.forEach(journal::forget);

@@ -4,11 +4,11 @@ import dev.pileus.api.Certificate;
 import dev.pileus.api.Flags;
 import dev.pileus.api.Project;
 import dev.pileus.base.Sha256;
-import dev.pileus.client.ServerApi;
 import dev.pileus.model.backup.restore.RestoreDraft.Phase;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Step;
-import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.ServerChange;
 import dev.pileus.model.settings.access.ClientScope;
 import dev.pileus.model.settings.access.TrustedClient;
@@ -133,7 +133,8 @@ record ClientSteps(
     /// @param confined the projects that must be restricted by now
     record Trust(Certificate entry, List<String> confined) implements Task, ServerChange {
         @Override
-        public void run(ServerApi server) {
+        public void run(StepContext context) {
+            var server = context.server();
             for (var project : server.projects().list()) {
                 if (confined.contains(project.name()) && !isRestricted(project)) {
                     throw new FailedException(

@@ -1,10 +1,9 @@
 package dev.pileus.model.backup.restore;
 
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.ContextTask;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.definitions.DefinitionPlan;
@@ -17,8 +16,8 @@ import tools.jackson.databind.node.ObjectNode;
 sealed interface DefinitionTask extends Task, Expecting {
     record Create(ApiObject object, Object body) implements DefinitionTask {
         @Override
-        public void run(ServerApi server) {
-            object.create(server, body);
+        public void run(StepContext context) {
+            object.create(context.server(), body);
         }
 
         @Override
@@ -30,7 +29,8 @@ sealed interface DefinitionTask extends Task, Expecting {
     /// Creates a definition that a later step completes.
     record Begin(ApiObject object, Object body, RestoreJournal journal) implements DefinitionTask {
         @Override
-        public void run(ServerApi server) {
+        public void run(StepContext context) {
+            var server = context.server();
             claim(object, journal, server);
             object.create(server, body);
         }
@@ -43,11 +43,11 @@ sealed interface DefinitionTask extends Task, Expecting {
 
     /// Defines a pool or network on each member, and creates it.
     record CreateOnMembers(ApiObject object, DefinitionPlan plan, RestoreJournal journal)
-            implements ContextTask, DefinitionTask {
+            implements Task, DefinitionTask {
         @Override
         public void run(StepContext context) {
             claim(object, journal, context.server());
-            plan.steps().forEach(step -> context.run(step.task()));
+            plan.steps().forEach(step -> step.task().run(context));
             journal.forget(object);
         }
 
@@ -63,9 +63,9 @@ sealed interface DefinitionTask extends Task, Expecting {
     record Constrain(ApiObject project, Map<String, String> keys, RestoreJournal journal)
             implements DefinitionTask {
         @Override
-        public void run(ServerApi server) {
+        public void run(StepContext context) {
             project.edit(
-                    server,
+                    context.server(),
                     present ->
                             keys.forEach((key, value) ->
                                     present.withObjectProperty("config")
@@ -84,9 +84,9 @@ sealed interface DefinitionTask extends Task, Expecting {
     record Fill(ApiObject object, ObjectNode fields, RestoreJournal journal)
             implements DefinitionTask {
         @Override
-        public void run(ServerApi server) {
+        public void run(StepContext context) {
             object.edit(
-                    server,
+                    context.server(),
                     present -> {
                         if (fields.propertyStream()
                                 .anyMatch(one ->

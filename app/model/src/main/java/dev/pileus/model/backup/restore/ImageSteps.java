@@ -2,15 +2,13 @@ package dev.pileus.model.backup.restore;
 
 import dev.pileus.api.Image;
 import dev.pileus.api.ImageAlias;
-import dev.pileus.client.ServerApi;
 import dev.pileus.model.backup.restore.RestoreDraft.Phase;
 import dev.pileus.model.backup.store.BackupAttachment;
 import dev.pileus.model.backup.store.SavedSettings;
 import dev.pileus.model.backup.store.StoredBackup;
-import dev.pileus.model.change.ContextTask;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.Step;
-import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.ClusterDefinitions;
@@ -126,7 +124,7 @@ record ImageSteps(SettingsRestore settings, ClusterDefinitions planned, RestoreD
             Image image,
             List<String> profiles,
             List<Image.Alias> aliases)
-            implements ContextTask, Expecting {
+            implements Task, Expecting {
         @Override
         public void run(StepContext context) {
             var server = context.server();
@@ -150,7 +148,7 @@ record ImageSteps(SettingsRestore settings, ClusterDefinitions planned, RestoreD
                             image.expiresAt(),
                             profiles);
             images.update(project, fingerprint, update, "");
-            new Name(image, fingerprint, aliases).run(server);
+            new Name(image, fingerprint, aliases).run(context);
         }
 
         @Override
@@ -162,9 +160,10 @@ record ImageSteps(SettingsRestore settings, ClusterDefinitions planned, RestoreD
     private record Name(Image image, String fingerprint, List<Image.Alias> aliases)
             implements Task, Expecting {
         @Override
-        public void run(ServerApi server) {
+        public void run(StepContext context) {
             for (var one : aliases) {
-                server.images()
+                context.server()
+                        .images()
                         .name(
                                 image.project(),
                                 new ImageAlias(

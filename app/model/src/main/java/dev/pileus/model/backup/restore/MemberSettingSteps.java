@@ -3,11 +3,11 @@ package dev.pileus.model.backup.restore;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberRole;
 import dev.pileus.api.MemberUpdate;
-import dev.pileus.client.ServerApi;
 import dev.pileus.model.backup.restore.RestoreDraft.Phase;
 import dev.pileus.model.backup.store.SavedSettings;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.Step;
-import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.ClusterImage;
@@ -126,8 +126,8 @@ record MemberSettingSteps(
     /// @param ungrouped whether it is in the default group alone, and so may leave it
     record Merge(String member, MemberUpdate wanted, boolean ungrouped) implements Task, Expecting {
         @Override
-        public void run(ServerApi server) {
-            server.members().change(member, this::into);
+        public void run(StepContext context) {
+            context.server().members().change(member, this::into);
         }
 
         @Override

@@ -6,7 +6,7 @@ import dev.pileus.model.backup.store.ItemTitles;
 import dev.pileus.model.backup.store.StoredBackup;
 import dev.pileus.model.change.Footprint;
 import dev.pileus.model.change.StepPlan.Step;
-import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;

@@ -3,10 +3,10 @@ package dev.pileus.model.backup.retention;
 import dev.pileus.model.change.Affecting;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.Identifying;
-import dev.pileus.model.change.PlanRunner;
-import dev.pileus.model.change.PlanRuns;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.ClusterImage;
@@ -102,7 +102,7 @@ public record PrunePlan(Retention retention, List<RetentionDecision> shown, bool
     }
 
     @Override
-    public Outcome run(PlanRunner.Permit permit, Progress progress) {
+    public Outcome run(StepContext context, Progress progress) {
         var agreed =
                 shown.stream()
                         .filter(RetentionDecision::removes)
@@ -128,7 +128,7 @@ public record PrunePlan(Retention retention, List<RetentionDecision> shown, bool
                         .filter(one -> !one.isThinned())
                         .map(one -> result(one, left))
                         .map(List::of)
-                        .forEach(PlanRuns.readBack(permit)::expect);
+                        .forEach(context.readBack()::expect);
             } else {
                 // A notice shows only the first remark.
                 remarks.sort(Comparator.comparing(Remark::tone, Effect.WORST_TONE_FIRST));

@@ -11,9 +11,9 @@ import dev.pileus.model.backup.store.BackupStore;
 import dev.pileus.model.backup.store.StoreException;
 import dev.pileus.model.backup.store.StoredBackup;
 import dev.pileus.model.change.ErrorTexts;
-import dev.pileus.model.change.PlanRunner;
-import dev.pileus.model.change.PlannedChange.Outcome;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.ConnectionNames;
@@ -171,8 +171,8 @@ public final class BackupPlan {
     }
 
     /// Takes the backup; blocks.
-    public Outcome run(PlanRunner.Permit permit, Progress progress, Completion completion) {
-        var api = permit.server().within(PATIENT);
+    public Outcome run(StepContext context, Progress progress, Completion completion) {
+        var api = context.server().within(PATIENT);
 
         try (var interruptions = new Interruptions(connection, api, time)) {
             // Comes first, so that no fault of the store leaves an instance paused.

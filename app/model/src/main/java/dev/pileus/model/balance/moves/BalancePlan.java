@@ -3,13 +3,13 @@ package dev.pileus.model.balance.moves;
 import dev.pileus.model.balance.moves.BalanceRequest.Move;
 import dev.pileus.model.balance.moves.MoveForecast.Result;
 import dev.pileus.model.change.Affecting;
-import dev.pileus.model.change.ContextTask;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.Planner;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.ClusterImage;
@@ -88,7 +88,7 @@ record BalancePlan(List<CheckedMove> moves, List<Remark> obstacles, List<Remark>
     /// @param awaited the earlier moves of replicas that must be ready before this one stops
     record CheckedMove(
             Move move, Step planned, boolean runs, boolean interrupts, List<Move> awaited)
-            implements ContextTask, Expecting, Stopping, Affecting {
+            implements Task, Expecting, Stopping, Affecting {
 
         @Override
         public List<Effect> effects(ClusterImage image) {
@@ -132,7 +132,7 @@ record BalancePlan(List<CheckedMove> moves, List<Remark> obstacles, List<Remark>
             if (context.isStopped()) {
                 throw new FailedException(Phrase.of("plan.stopped"));
             }
-            context.run(planned.task());
+            planned.task().run(context);
         }
 
         /// Returns why the move must not run now, or would do more than the plan has said.

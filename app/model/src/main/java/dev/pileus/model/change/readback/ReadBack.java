@@ -18,7 +18,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Collects the expected results of one run of a plan, and reads them back. The permit of the run
+/// Collects the expected results of one run of a plan, and reads them back. The context of the run
 /// holds it, so that it reaches the plan through any wrapper. Thread-safe.
 public final class ReadBack {
 

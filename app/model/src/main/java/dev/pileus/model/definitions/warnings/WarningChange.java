@@ -2,8 +2,9 @@ package dev.pileus.model.definitions.warnings;
 
 import dev.pileus.api.Warning;
 import dev.pileus.client.ClientException;
-import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.ClusterImage;
@@ -118,7 +119,8 @@ public record WarningChange(Kind kind, List<Target> warnings, StockCommands comm
         /// Acknowledges or deletes the warning. Ignores 404, since servers delete resolved warnings
         /// by themselves.
         @Override
-        public void run(ServerApi server) {
+        public void run(StepContext context) {
+            var server = context.server();
             try {
                 switch (kind) {
                     case ACKNOWLEDGE -> server.warnings().acknowledge(uuid);

@@ -3,10 +3,10 @@ package dev.pileus.model.instances.copies;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.client.ClientException;
-import dev.pileus.model.change.ContextTask;
 import dev.pileus.model.change.OperationWatch;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.expected.ExpectedInstance;
 import dev.pileus.model.change.power.InstanceStop;
 import dev.pileus.model.change.power.StopMarks;
@@ -32,7 +32,7 @@ record OfflineTask(
         Power power,
         Optional<ShutdownLimit> shutdown,
         DiskOperation operation)
-        implements ContextTask, Expecting, Stopping {
+        implements Task, Expecting, Stopping {
     private static final Duration TIMEOUT = Duration.ofHours(6);
 
     static OfflineTask of(Instance found, Power power, DiskOperation operation) {
@@ -50,7 +50,7 @@ record OfflineTask(
     }
 
     /// Starts an instance.
-    record Start(InstanceKey instance) implements ContextTask, Expecting {
+    record Start(InstanceKey instance) implements Task, Expecting {
         @Override
         public void run(StepContext context) {
             start(context, instance);

@@ -1,10 +1,10 @@
 package dev.pileus.model.instances.iso;
 
 import dev.pileus.api.Instance;
-import dev.pileus.model.change.ContextTask;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.ClusterImage;
@@ -96,7 +96,7 @@ public record IsoEjectPlan(
 
     /// Checks the device again, so that a stale plan never detaches a data disk.
     private record Eject(InstanceKey instance, String device, String source)
-            implements ContextTask, Expecting {
+            implements Task, Expecting {
         @Override
         public void run(StepContext context) {
             var server = context.server();

@@ -5,10 +5,10 @@ import dev.pileus.client.Accepted;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.archives.ArchiveTransfer;
 import dev.pileus.model.archives.ImportPlan;
-import dev.pileus.model.change.ContextTask;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.ClusterImage;
@@ -112,7 +112,7 @@ public record IsoUploadPlan(
                         new Upload(volume, file)));
     }
 
-    private record Upload(Entity.Volume volume, Path file) implements ContextTask, Expecting {
+    private record Upload(Entity.Volume volume, Path file) implements Task, Expecting {
         @Override
         public void run(StepContext context) {
             var server = context.server();

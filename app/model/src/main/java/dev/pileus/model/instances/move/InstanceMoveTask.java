@@ -2,9 +2,9 @@ package dev.pileus.model.instances.move;
 
 import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.Affecting;
-import dev.pileus.model.change.ContextTask;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.StepContext;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.expected.ExpectedInstance;
 import dev.pileus.model.change.expected.InstanceGoal;
 import dev.pileus.model.change.readback.Expecting;
@@ -26,7 +26,7 @@ import java.util.Set;
 ///
 /// @param cautions those of the plan, whose announced losses are no differences
 record InstanceMoveTask(Move move, List<Remark> cautions)
-        implements ContextTask, Expecting, Stopping, Affecting, MoveRisks.Source {
+        implements Task, Expecting, Stopping, Affecting, MoveRisks.Source {
 
     @Override
     public List<Effect> effects(ClusterImage image) {

@@ -1,9 +1,9 @@
 package dev.pileus.model.instances.schedules;
 
 import dev.pileus.api.ConfigUpdate;
-import dev.pileus.model.change.ContextTask;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.Entity;
@@ -106,8 +106,7 @@ public record SchedulePlan(
                         new Write(subject, changes)));
     }
 
-    private record Write(Entity subject, Map<String, String> changes)
-            implements ContextTask, Expecting {
+    private record Write(Entity subject, Map<String, String> changes) implements Task, Expecting {
         @Override
         public void run(StepContext context) {
             var server = context.server();

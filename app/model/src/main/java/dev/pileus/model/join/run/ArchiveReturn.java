@@ -6,10 +6,10 @@ import dev.pileus.model.backup.restore.RestoreRequest;
 import dev.pileus.model.backup.restore.RestoreSelection;
 import dev.pileus.model.backup.store.BackupVerifier;
 import dev.pileus.model.change.Consent;
-import dev.pileus.model.change.ContextTask;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.join.data.DataItem;
 import dev.pileus.model.join.data.DataReturn;
@@ -22,7 +22,7 @@ import java.util.Map;
 /// Restores from a backup what no disk holds. The restore is planned only now, since it needs the
 /// new member, and the names that the removal has freed.
 public record ArchiveReturn(JoinRun run, DataItem item, DataReturn.Archive archive)
-        implements ContextTask {
+        implements Task {
 
     /// Reads the whole archive; blocks.
     ///

@@ -1,8 +1,8 @@
 package dev.pileus.model.join.run;
 
 import dev.pileus.api.StoragePool.NewStoragePool;
-import dev.pileus.model.change.ContextTask;
 import dev.pileus.model.change.StepContext;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.server.Capabilities;
@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Registers in the cluster what the new member's disks hold, and restores the saved settings.
-public record DiskRecovery(JoinRun run) implements ContextTask, Expecting {
+public record DiskRecovery(JoinRun run) implements Task, Expecting {
     @Override
     public void run(StepContext context) {
         var pools =

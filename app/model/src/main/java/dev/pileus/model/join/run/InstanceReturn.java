@@ -2,9 +2,9 @@ package dev.pileus.model.join.run;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceState.InstanceStateChange;
-import dev.pileus.model.change.ContextTask;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.expected.ExpectedInstance;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
@@ -22,7 +22,7 @@ public final class InstanceReturn {
     private InstanceReturn() {}
 
     /// Moves an instance's record from the dead member to another one, where it stays stopped.
-    public record Rescue(JoinRun run, InstanceKey instance) implements ContextTask, Expecting {
+    public record Rescue(JoinRun run, InstanceKey instance) implements Task, Expecting {
         @Override
         public void run(StepContext context) {
             var dead =
@@ -42,7 +42,7 @@ public final class InstanceReturn {
     }
 
     /// Moves a rescued instance to the new member, unless it has been started meanwhile.
-    public record MoveBack(InstanceKey instance, String member) implements ContextTask {
+    public record MoveBack(InstanceKey instance, String member) implements Task {
         @Override
         public void run(StepContext context) {
             var found = read(context, instance);
@@ -67,7 +67,7 @@ public final class InstanceReturn {
     }
 
     /// Starts an instance unless it runs.
-    public record Start(InstanceKey instance) implements ContextTask, Expecting {
+    public record Start(InstanceKey instance) implements Task, Expecting {
         @Override
         public void run(StepContext context) {
             if (!read(context, instance).isUp()) {

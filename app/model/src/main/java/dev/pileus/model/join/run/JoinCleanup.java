@@ -66,7 +66,7 @@ record JoinCleanup(JoinRun run, ServerApi server) {
         for (var data : run.intent().data().stream().filter(DataReturn::starts).toList()) {
             requireStandalone();
             try {
-                there.run(new InstanceReturn.Start(data.item().key()));
+                new InstanceReturn.Start(data.item().key()).run(there);
             } catch (ClientException | FailedException failure) {
                 failures.add(
                         Phrase.of(

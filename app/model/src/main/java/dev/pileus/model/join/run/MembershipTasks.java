@@ -9,10 +9,9 @@ import dev.pileus.api.Project;
 import dev.pileus.base.Retry;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.ContextTask;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.change.readback.ResultFinding;
@@ -41,7 +40,7 @@ public final class MembershipTasks {
 
     /// Removes the dead member by force. The removal itself is read back here, since the name
     /// returns.
-    public record Remove(JoinRun run) implements ContextTask {
+    public record Remove(JoinRun run) implements Task {
         @Override
         public void run(StepContext context) {
             // The database refuses a removal while it is changing a member's role.
@@ -95,12 +94,12 @@ public final class MembershipTasks {
     /// Gives the new member its failure domain, groups, roles and settings.
     public record Place(JoinRun run) implements Task, Expecting {
         @Override
-        public void run(ServerApi cluster) {
+        public void run(StepContext context) {
             // Fails while the cluster is still assigning database roles, which the update repeats.
             Retry.every(Duration.ofSeconds(2))
                     .times(5)
                     .run(
-                            () -> cluster.members().change(run.name(), this::placed),
+                            () -> context.server().members().change(run.name(), this::placed),
                             ClientException.class,
                             _ -> true);
             if (run.intent().from(Origin.DISK).isEmpty()) {
@@ -135,7 +134,8 @@ public final class MembershipTasks {
     public record AddForward(String member, MemberRecords.Forward forward)
             implements Task, Expecting {
         @Override
-        public void run(ServerApi cluster) {
+        public void run(StepContext context) {
+            var cluster = context.server();
             if (!exists(cluster)) {
                 cluster.collections().at(member).create(path(), Project.DEFAULT, forward.entry());
             }
@@ -168,7 +168,8 @@ public final class MembershipTasks {
     public record AddDefinitions(List<Project> projects, List<Profile> profiles)
             implements Task, Expecting {
         @Override
-        public void run(ServerApi cluster) {
+        public void run(StepContext context) {
+            var cluster = context.server();
             projects.forEach(project ->
                     cluster.projects()
                             .create(

@@ -11,9 +11,9 @@ import dev.pileus.api.Project.NewProject;
 import dev.pileus.api.StoragePool;
 import dev.pileus.api.StoragePool.NewStoragePool;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.ContextTask;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.cluster.Reads;
@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 /// exist, unless it needs what only the cluster has.
 ///
 /// @param created the local pools that hold nothing to adopt
-public record PoolAdoption(JoinRun run, List<NewStoragePool> created) implements ContextTask {
+public record PoolAdoption(JoinRun run, List<NewStoragePool> created) implements Task {
 
     @Override
     public void run(StepContext context) {

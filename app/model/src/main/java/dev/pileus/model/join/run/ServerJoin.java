@@ -7,12 +7,12 @@ import dev.pileus.client.ClientException;
 import dev.pileus.client.ClusterCalls.ClusterJoin;
 import dev.pileus.client.HostAddress;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.ContextTask;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.OperationEnd;
 import dev.pileus.model.change.OperationWatch;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.power.InstanceStop;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 
 /// Stops a server's instances, makes a token, and joins the server with it. The token never leaves
 /// this step.
-public record ServerJoin(JoinRun run) implements ContextTask, Expecting {
+public record ServerJoin(JoinRun run) implements Task, Expecting {
     private static final Duration JOIN_TIMEOUT = Duration.ofMinutes(30);
 
     @Override

@@ -5,10 +5,9 @@ import dev.pileus.api.Profile.ProfileUpdate;
 import dev.pileus.api.Server;
 import dev.pileus.api.StoragePool.NewStoragePool;
 import dev.pileus.client.Endpoint;
-import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.ContextTask;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.change.readback.ResultFinding;
@@ -74,7 +73,8 @@ public record ClusterFormation(NewCluster wanted, Server server, Consumer<String
     /// may then listen only there.
     private record Listen(String address, Map<String, String> config) implements Task, Expecting {
         @Override
-        public void run(ServerApi server) {
+        public void run(StepContext context) {
+            var server = context.server();
             server.members().expectAt(List.of(Endpoint.parse("https://" + address)));
             config.forEach((key, value) -> server.server().set(Map.of(key, value)));
         }
@@ -87,8 +87,10 @@ public record ClusterFormation(NewCluster wanted, Server server, Consumer<String
 
     private record AddPool(String driver) implements Task, Expecting {
         @Override
-        public void run(ServerApi server) {
-            server.storagePools().create(new NewStoragePool(NewCluster.POOL, driver, "", Map.of()));
+        public void run(StepContext context) {
+            context.server()
+                    .storagePools()
+                    .create(new NewStoragePool(NewCluster.POOL, driver, "", Map.of()));
         }
 
         @Override
@@ -102,8 +104,10 @@ public record ClusterFormation(NewCluster wanted, Server server, Consumer<String
 
     private record AddBridge(String name) implements Task, Expecting {
         @Override
-        public void run(ServerApi server) {
-            server.networks().create(PROJECT, new NewNetwork(name, "bridge", "", Map.of()));
+        public void run(StepContext context) {
+            context.server()
+                    .networks()
+                    .create(PROJECT, new NewNetwork(name, "bridge", "", Map.of()));
         }
 
         @Override
@@ -117,8 +121,10 @@ public record ClusterFormation(NewCluster wanted, Server server, Consumer<String
     /// Adds devices to the default profile, so that new instances get them.
     private record Offer(Map<String, Map<String, String>> devices) implements Task, Expecting {
         @Override
-        public void run(ServerApi server) {
-            server.profiles().change(PROJECT, "default", new ProfileUpdate("", Map.of(), devices));
+        public void run(StepContext context) {
+            context.server()
+                    .profiles()
+                    .change(PROJECT, "default", new ProfileUpdate("", Map.of(), devices));
         }
 
         @Override
@@ -135,8 +141,7 @@ public record ClusterFormation(NewCluster wanted, Server server, Consumer<String
 
     /// Enables clustering, then reads the new certificate at once over the connection that is still
     /// open: a new connection would not trust it. The earlier steps are therefore read back first.
-    private record Form(String name, Consumer<String> presented)
-            implements ContextTask, ServerChange {
+    private record Form(String name, Consumer<String> presented) implements Task, ServerChange {
         @Override
         public void run(StepContext context) {
             var server = context.server();

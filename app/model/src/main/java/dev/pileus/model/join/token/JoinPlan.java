@@ -2,14 +2,14 @@ package dev.pileus.model.join.token;
 
 import dev.pileus.api.Certificate;
 import dev.pileus.client.ClientException;
-import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.Affecting;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.MicroCloud;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.ClusterImage;
@@ -128,7 +128,8 @@ record JoinPlan(String key, String name, Task task, List<Remark> obstacles, bool
         private static final Duration KEPT = Duration.ofDays(1);
 
         @Override
-        public void run(ServerApi server) {
+        public void run(StepContext context) {
+            var server = context.server();
             var name = wanted.name();
             var older =
                     JoinPlacement.certificates(server.certificates().list(), name)
@@ -161,10 +162,10 @@ record JoinPlan(String key, String name, Task task, List<Remark> obstacles, bool
     private record Join(RemoteJoin remote, JoinRequest wanted, Consumer<RemoteJoin.Problem> failed)
             implements Task {
         @Override
-        public void run(ServerApi cluster) {
+        public void run(StepContext context) {
             var problem =
                     remote.run(
-                            cluster.route(),
+                            context.server().route(),
                             wanted.target(),
                             wanted.address(),
                             wanted.token(),
@@ -180,15 +181,16 @@ record JoinPlan(String key, String name, Task task, List<Remark> obstacles, bool
     private record Assign(JoinPlacement placement, Consumer<ClientException> failed)
             implements Task, Expecting {
         @Override
-        public void run(ServerApi server) {
+        public void run(StepContext context) {
             try {
-                server.members()
+                context.server()
+                        .members()
                         .change(
                                 placement.name(),
                                 present ->
                                         present.withFailureDomain(placement.failureDomain())
                                                 .withGroups(placement.groups()));
-                new Forget(placement.name()).run(server);
+                new Forget(placement.name()).run(context);
             } catch (ClientException refusal) {
                 failed.accept(refusal);
                 throw refusal;
@@ -208,8 +210,8 @@ record JoinPlan(String key, String name, Task task, List<Remark> obstacles, bool
 
     private record Forget(String name) implements Task, Expecting {
         @Override
-        public void run(ServerApi server) {
-            server.server().set(Map.of(JoinPlacement.key(name), ""));
+        public void run(StepContext context) {
+            context.server().server().set(Map.of(JoinPlacement.key(name), ""));
         }
 
         @Override

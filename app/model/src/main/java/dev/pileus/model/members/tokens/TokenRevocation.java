@@ -3,7 +3,9 @@ package dev.pileus.model.members.tokens;
 import dev.pileus.api.Certificate;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.forecast.StockCommands;
@@ -73,8 +75,8 @@ public record TokenRevocation(String name, StockCommands commands) implements St
 
     private record Revoke(String name) implements Task, Expecting {
         @Override
-        public void run(ServerApi server) {
-            revoke(server, name);
+        public void run(StepContext context) {
+            revoke(context.server(), name);
         }
 
         @Override

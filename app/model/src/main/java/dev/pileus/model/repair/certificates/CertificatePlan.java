@@ -2,10 +2,10 @@ package dev.pileus.model.repair.certificates;
 
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.Identifying;
-import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanWrapper;
-import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.settings.certificates.CertificateChange;
@@ -71,8 +71,8 @@ record CertificatePlan(
 
     /// Pins a certificate that the cluster has accepted, even if not every member presents it.
     @Override
-    public Outcome run(PlanRunner.Permit permit, Progress progress) {
-        var outcome = StepPlan.super.run(permit, progress);
+    public Outcome run(StepContext context, Progress progress) {
+        var outcome = StepPlan.super.run(context, progress);
         if (!outcome.isDone() || isInstalled()) {
             return outcome;
         }

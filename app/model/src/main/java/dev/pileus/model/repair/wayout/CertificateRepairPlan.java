@@ -4,10 +4,10 @@ import dev.pileus.base.ShellWords;
 import dev.pileus.client.Endpoint;
 import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.Affecting;
-import dev.pileus.model.change.ContextTask;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.connections.Opening;
@@ -297,7 +297,7 @@ record CertificateRepairPlan(HostRepairSteps shared, Optional<ClientIdentity> fr
     }
 
     private record Stage(CertificateRepairPlan plan, MemberReading member, String command)
-            implements ContextTask {
+            implements Task {
         @Override
         public void run(StepContext context) {
             var pair = IdentityPem.of(plan.fresh.orElseGet(plan::fetch));
@@ -313,8 +313,7 @@ record CertificateRepairPlan(HostRepairSteps shared, Optional<ClientIdentity> fr
 
     /// Makes this console expect the certificate, and keeps the host access, which is saved by
     /// certificate.
-    private record Pin(DiagnosisService service, X509Certificate certificate)
-            implements ContextTask {
+    private record Pin(DiagnosisService service, X509Certificate certificate) implements Task {
         @Override
         public void run(StepContext context) {
             var sources = service.sources();

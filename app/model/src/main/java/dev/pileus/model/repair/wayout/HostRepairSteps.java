@@ -4,12 +4,11 @@ import dev.pileus.base.Deadline;
 import dev.pileus.base.Retry;
 import dev.pileus.base.ShellWords;
 import dev.pileus.model.change.Affected;
-import dev.pileus.model.change.ContextTask;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.StepContext;
-import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.StepPlan.Step;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.hosts.AdminCommands;
 import dev.pileus.model.repair.ManualCommands;
@@ -100,7 +99,7 @@ record HostRepairSteps(WayOut way, DiagnosisService service, ClusterDiagnosis di
                 .because(Phrase.of(snap ? "diagnosis.effect.snap" : "diagnosis.effect.instances"));
     }
 
-    static Step step(String subject, String action, StepPlan.Task task) {
+    static Step step(String subject, String action, Task task) {
         return new Step(
                 subject, Phrase.of("diagnosis.step." + action), Phrase.verbatim(""), "", task);
     }
@@ -196,7 +195,7 @@ record HostRepairSteps(WayOut way, DiagnosisService service, ClusterDiagnosis di
 
     private record Command(
             HostRepairSteps steps, MemberReading member, String command, String check)
-            implements ContextTask {
+            implements Task {
         @Override
         public void run(StepContext context) {
             steps.run(member, command, "");
@@ -210,7 +209,7 @@ record HostRepairSteps(WayOut way, DiagnosisService service, ClusterDiagnosis di
             Map<MemberReading, String> commands,
             List<String> members,
             Predicate<MemberDiagnosis> expected)
-            implements ContextTask {
+            implements Task {
         @Override
         public void run(StepContext context) {
             commands.forEach((member, command) -> steps.run(member, command, ""));

@@ -1,7 +1,8 @@
 package dev.pileus.model.repair.wayout;
 
 import dev.pileus.model.change.HostChange;
-import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.Outcome;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -15,10 +16,10 @@ interface WayOutPlan extends StepPlan, HostChange {
     Optional<Remark> recheck();
 
     @Override
-    default Outcome run(PlanRunner.Permit permit, Progress progress) {
+    default Outcome run(StepContext context, Progress progress) {
         progress.tell(Phrase.of("diagnosis.rechecking"), -1);
         return recheck()
                 .map(changed -> Outcome.failed(List.of(changed)))
-                .orElseGet(() -> StepPlan.super.run(permit, progress));
+                .orElseGet(() -> StepPlan.super.run(context, progress));
     }
 }

@@ -1,6 +1,7 @@
 package dev.pileus.model.resources.edits;
 
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.List;

@@ -2,8 +2,9 @@ package dev.pileus.model.resources.edits;
 
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.PlannedChange.FollowUp;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
-import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.ClusterImage;
@@ -29,8 +30,8 @@ public record ResourceCreation(List<Item> items, StockCommands commands, KindRev
     /// One resource to create, with its writable part.
     public record Item(Subject subject, Record content) implements Task, Expecting {
         @Override
-        public void run(ServerApi server) {
-            create(ResourceKinds.collectionOf(subject), server);
+        public void run(StepContext context) {
+            create(ResourceKinds.collectionOf(subject), context.server());
         }
 
         private <S extends Subject, U extends Record> void create(

@@ -1,10 +1,10 @@
 package dev.pileus.model.resources.edits;
 
-import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.PlannedChange.FollowUp;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
-import dev.pileus.model.change.StepPlan.Task;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.ClusterImage;
@@ -190,8 +190,8 @@ public record ResourceDeletion(
     private record Delete<S extends Subject>(ResourceKind<S, ?, ?> kind, S subject)
             implements Task, Expecting {
         @Override
-        public void run(ServerApi server) {
-            kind.delete(server, subject);
+        public void run(StepContext context) {
+            kind.delete(context.server(), subject);
         }
 
         @Override

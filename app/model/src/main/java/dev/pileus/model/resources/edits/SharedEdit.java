@@ -3,11 +3,11 @@ package dev.pileus.model.resources.edits;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
-import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange.FollowUp;
-import dev.pileus.model.change.PlannedChange.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
@@ -315,9 +315,9 @@ public record SharedEdit(
     /// Offers the undo also after a failure that has left the change in place: Incus saves a
     /// profile before it updates the instances.
     @Override
-    public Outcome run(PlanRunner.Permit permit, Progress progress) {
-        var outcome = StepPlan.super.run(permit, progress);
-        var stored = stored(permit.server());
+    public Outcome run(StepContext context, Progress progress) {
+        var outcome = StepPlan.super.run(context, progress);
+        var stored = stored(context.server());
         boolean saved =
                 outcome.isDone()
                         || stored.filter(now -> now.with(write.changes()).equals(now)).isPresent();

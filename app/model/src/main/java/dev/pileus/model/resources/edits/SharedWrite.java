@@ -3,9 +3,9 @@ package dev.pileus.model.resources.edits;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
-import dev.pileus.model.change.ContextTask;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.ClusterImage;
@@ -30,7 +30,7 @@ public record SharedWrite<S extends Subject, T, U extends Record>(
         S subject,
         List<FieldChange> changes,
         Optional<Versioned<SharedConfig>> base)
-        implements ContextTask, Expecting {
+        implements Task, Expecting {
     public SharedWrite {
         changes = List.copyOf(changes);
     }

@@ -1,8 +1,9 @@
 package dev.pileus.model.settings.access;
 
 import dev.pileus.api.Json;
-import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.ClusterImage;
@@ -39,7 +40,8 @@ public record ClientRestriction(
             implements Task {
 
         @Override
-        public void run(ServerApi server) {
+        public void run(StepContext context) {
+            var server = context.server();
             var present = server.certificates().get(fingerprint);
             var conflict = conflict(ClientScope.of(present.value()));
             if (conflict.isPresent()) {
@@ -58,8 +60,8 @@ public record ClientRestriction(
 
     private record Restrict(Change change, boolean locksOut) implements Task, Expecting {
         @Override
-        public void run(ServerApi server) {
-            change.run(server);
+        public void run(StepContext context) {
+            change.run(context);
         }
 
         @Override

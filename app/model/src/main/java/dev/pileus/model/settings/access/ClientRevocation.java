@@ -1,8 +1,9 @@
 package dev.pileus.model.settings.access;
 
 import dev.pileus.api.Flags;
-import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.ClusterImage;
@@ -97,8 +98,8 @@ public record ClientRevocation(
     private record Delete(String fingerprint, boolean own) implements Task, Expecting {
 
         @Override
-        public void run(ServerApi server) {
-            server.certificates().delete(fingerprint);
+        public void run(StepContext context) {
+            context.server().certificates().delete(fingerprint);
         }
 
         @Override

@@ -1,8 +1,9 @@
 package dev.pileus.model.settings.access;
 
 import dev.pileus.api.Json;
-import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.ClusterImage;
@@ -146,8 +147,8 @@ public record TrustTokenPlan(
     private record Issue(String name, List<String> projects) implements Task, Expecting {
 
         @Override
-        public void run(ServerApi server) {
-            server.certificates().createToken(name, projects);
+        public void run(StepContext context) {
+            context.server().certificates().createToken(name, projects);
         }
 
         @Override

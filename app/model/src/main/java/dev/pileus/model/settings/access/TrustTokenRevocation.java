@@ -1,7 +1,8 @@
 package dev.pileus.model.settings.access;
 
-import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.ClusterImage;
@@ -58,7 +59,8 @@ public record TrustTokenRevocation(
     private record Cancel(String operation, String name) implements Task, Expecting {
 
         @Override
-        public void run(ServerApi server) {
+        public void run(StepContext context) {
+            var server = context.server();
             if (server.operations().list().stream()
                     .noneMatch(one -> one.id().equals(operation) && !one.isFinished())) {
                 throw new FailedException(gone(name).headline(), gone(name).detail());

@@ -1,8 +1,8 @@
 package dev.pileus.model.settings.certificates;
 
-import dev.pileus.model.change.ContextTask;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.change.readback.ServerChange;
 import dev.pileus.model.cluster.ClusterImage;
@@ -113,7 +113,7 @@ public record CertificateChange(
                         : Phrase.of("certificate.plan.expiring"));
     }
 
-    private record Replace(CertificateChange plan) implements ContextTask, ServerChange {
+    private record Replace(CertificateChange plan) implements Task, ServerChange {
         @Override
         public void run(StepContext context) {
             var presented =

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.api.Product;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.forecast.StockCommands;
@@ -88,7 +89,10 @@ class ExportPlanTest {
                         new StockCommands(Product.INCUS, ""),
                         Optional.empty());
         try (var client = server.client()) {
-            plan.steps().getFirst().task().run(client, _ -> meanwhile.run());
+            plan.steps()
+                    .getFirst()
+                    .task()
+                    .run(StepContext.detached(client).withShare(_ -> meanwhile.run()));
         }
     }
 

@@ -7,10 +7,11 @@ import dev.pileus.api.Profile;
 import dev.pileus.api.Project;
 import dev.pileus.api.StoragePool;
 import dev.pileus.model.backup.store.BackupOmission;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanEffects;
-import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.Planner;
 import dev.pileus.model.change.RunResult;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.change.readback.ResultReport;
@@ -109,8 +110,7 @@ class RestorePlannerTest extends RestoreScene {
         backup.add(WEB).volume("data", "m2");
         scene.add(WEB);
         var plan = plan();
-        var steps =
-                new PlannedChange.Outcome(true, List.of(plan.result()), Map.of(), Optional.empty());
+        var steps = new Outcome(true, List.of(plan.result()), Map.of(), Optional.empty());
         var unread =
                 ResultFinding.notConfirmed(
                         Phrase.verbatim("data was not read."), Phrase.verbatim(""));
@@ -239,7 +239,7 @@ class RestorePlannerTest extends RestoreScene {
         try (var script = Script.start();
                 var server = script.client()) {
             script.answers("/1.0/profiles/default", "{\"devices\":{}}");
-            assertThatThrownBy(() -> task(plan, "web").run(server, _ -> {}))
+            assertThatThrownBy(() -> task(plan, "web").run(StepContext.detached(server)))
                     .hasMessageContaining("restore.item.needs");
         }
     }

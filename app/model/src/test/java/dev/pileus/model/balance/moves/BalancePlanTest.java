@@ -11,6 +11,7 @@ import dev.pileus.model.balance.Sketch;
 import dev.pileus.model.balance.moves.BalanceRequest.Move;
 import dev.pileus.model.balance.moves.BalanceRequest.Reason;
 import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.instances.move.ReplicaReadiness;
@@ -100,7 +101,7 @@ class BalancePlanTest {
         try (var server = Script.start();
                 var client = server.client()) {
             server.answers("/1.0/instances/a", "{\"name\":\"a\",\"status_code\":102}");
-            assertThatThrownBy(() -> moves.getLast().run(client))
+            assertThatThrownBy(() -> moves.getLast().run(StepContext.detached(client)))
                     .satisfies(failure ->
                             assertThat(
                                             ENGLISH.text(

@@ -2,7 +2,6 @@ package dev.pileus.model.change.readback;
 
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.PlanRunner;
-import dev.pileus.model.change.PlanRuns;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import java.time.Duration;
 
@@ -12,7 +11,7 @@ public final class FakeTimer implements Poller.Timer {
 
     /// Returns a runner for an unmarked connection that uses this clock.
     public PlanRunner runner(ServerApi server) {
-        return PlanRuns.withTimer(new PlanRunner(server, () -> ConnectionMark.NONE), this);
+        return new PlanRunner(server, () -> ConnectionMark.NONE).withTimer(this);
     }
 
     public ReadBack readBack(ServerApi server) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.api.Json;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.power.PauseMark;
 import dev.pileus.model.cluster.InstanceKey;
@@ -96,7 +97,8 @@ class OfflineTaskTest {
                         Optional.empty(),
                         move);
         try (var client = server.client()) {
-            assertThatThrownBy(() -> task.run(client)).isInstanceOf(StepPlan.FailedException.class);
+            assertThatThrownBy(() -> task.run(StepContext.detached(client)))
+                    .isInstanceOf(StepPlan.FailedException.class);
         }
         return server.requests().stream()
                 .filter(one -> !one.startsWith("GET"))

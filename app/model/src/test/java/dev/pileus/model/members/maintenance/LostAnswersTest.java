@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Json;
 import dev.pileus.api.Product;
-import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.ReleasedTasks;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.FakeTimer;
 import dev.pileus.model.change.readback.ResultReport;
 import dev.pileus.model.change.readback.ServerChange;
@@ -24,7 +23,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -239,7 +237,7 @@ class LostAnswersTest {
                 "GET /1.0/instances/web",
                 Json.mapper().writeValueAsString(Guest.running("web").instance()));
         var move = new Relocation(new InstanceKey("default", "web"), "m2");
-        return new Sample(api -> move.moveWithRestart(StepContext.detached(api)));
+        return new Sample(move::moveWithRestart);
     }
 
     private static MemberRemoval removal() {
@@ -252,15 +250,14 @@ class LostAnswersTest {
 
     /// Returns a plan whose only step starts an operation, calls `accepted`, and waits.
     private static Sample evacuation(Runnable accepted) {
-        return new Sample(api -> {
-            var operation = api.members().evacuate("m4", "");
+        return new Sample(context -> {
+            var operation = context.server().members().evacuate("m4", "");
             accepted.run();
-            ReleasedTasks.context(api).finish(operation, Duration.ZERO);
+            context.finish(operation, Duration.ZERO);
         });
     }
 
-    private record Sample(Consumer<ServerApi> requests)
-            implements StepPlan, StepPlan.Task, ServerChange {
+    private record Sample(Task requests) implements StepPlan, Task, ServerChange {
         @Override
         public String key() {
             return "sample.";
@@ -277,8 +274,8 @@ class LostAnswersTest {
         }
 
         @Override
-        public void run(ServerApi server) {
-            requests.accept(server);
+        public void run(StepContext context) {
+            requests.run(context);
         }
     }
 }

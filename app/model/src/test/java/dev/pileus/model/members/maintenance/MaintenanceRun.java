@@ -1,10 +1,11 @@
 package dev.pileus.model.members.maintenance;
 
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.ReleasedTasks;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.forecast.maintenance.Plan;
 import dev.pileus.model.forecast.maintenance.ReleasedForecasts;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 
 /// Runs the plan of an evacuation or restore for a test, and judges where its instances are.
 public final class MaintenanceRun {
@@ -26,9 +27,15 @@ public final class MaintenanceRun {
     ///
     /// @throws IllegalArgumentException if the plan has obstacles
     public PlanResult carryOut(Plan plan) {
+        return carryOut(plan, () -> false);
+    }
+
+    /// Runs the plan as one that the user can cancel.
+    public PlanResult carryOut(Plan plan, BooleanSupplier stopped) {
+        var readBack = StepContext.detached(server).readBack();
         var runner =
                 new MaintenanceRunner(
-                        ReleasedTasks.context(server),
+                        new StepContext(server, stopped, _ -> {}, readBack),
                         ReleasedForecasts.decode(plan),
                         silence,
                         _ -> {});

@@ -4,7 +4,6 @@ import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.PlanRunner;
-import dev.pileus.model.change.PlanRuns;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.readback.ResultFinding;
@@ -24,7 +23,7 @@ public record PlanEnding(boolean completed, Optional<ResultReport.Verdict> verdi
 
     static PlanEnding of(PlanRunner runner, PlannedChange plan) {
         try {
-            var result = PlanRuns.run(runner, plan, Consent.to(plan), new Unobserved());
+            var result = runner.execute(plan, Consent.to(plan), new Unobserved());
             var outcome = result.outcome();
             var report = result.report();
             return new PlanEnding(

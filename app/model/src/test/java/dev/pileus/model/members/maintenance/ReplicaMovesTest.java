@@ -3,7 +3,6 @@ package dev.pileus.model.members.maintenance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Instance;
-import dev.pileus.model.change.StepPlan.Task;
 import dev.pileus.model.change.power.PauseMark;
 import dev.pileus.model.cluster.state.ApartRules;
 import dev.pileus.model.forecast.EvacuationMode;
@@ -110,9 +109,7 @@ class ReplicaMovesTest {
 
     private String failure(boolean cancelled) {
         try (var client = server.client()) {
-            var result =
-                    ScopedValue.where(Task.STOPPED, () -> cancelled)
-                            .call(() -> new MaintenanceRun(client).carryOut(plan));
+            var result = new MaintenanceRun(client).carryOut(plan, () -> cancelled);
             return ((Ending.Failed) result.ending()).words();
         }
     }
