@@ -1,13 +1,13 @@
 package dev.pileus.desktop.preferences;
 
-import dev.pileus.base.DurableFiles;
-import dev.pileus.base.LimitedInput;
-import dev.pileus.model.connections.DamagedFiles;
+import dev.pileus.model.files.DamagedFiles;
+import dev.pileus.model.files.JsonFile;
+import dev.pileus.model.files.JsonFormat;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -26,10 +26,9 @@ import tools.jackson.databind.node.ObjectNode;
 public final class Settings {
     private static final Logger LOG = LoggerFactory.getLogger(Settings.class);
     private static final JsonMapper json =
-            JsonMapper.builder()
-                    .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                    .enable(SerializationFeature.INDENT_OUTPUT)
-                    .build();
+            JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
+    private static final JsonFormat<ObjectNode> FORMAT =
+            JsonFormat.unversioned(Settings::sections, JsonNode::toPrettyString);
 
     private final Path file;
     private final List<Runnable> unsaved = new ArrayList<>();
@@ -102,7 +101,7 @@ public final class Settings {
             setAside = moveAside(file);
         }
         try {
-            DurableFiles.writePrivate(file, json.writeValueAsString(sections));
+            new JsonFile<>(file, FORMAT).write(sections);
             unsaved.clear();
         } catch (IOException unwritable) {
             LOG.warn("Settings were not saved to {}: {}", file, unwritable.toString());
@@ -111,18 +110,21 @@ public final class Settings {
 
     /// Reads the sections of the settings file; returns empty if the file is unreadable or damaged.
     private static Optional<ObjectNode> load(Path file) {
-        if (Files.notExists(file)) {
-            return Optional.of(json.createObjectNode());
-        }
         try {
-            // Parses bytes, not a string, so that Jackson detects a byte order mark and UTF-16.
-            return json.readTree(LimitedInput.document(file)) instanceof ObjectNode sections
-                    ? Optional.of(sections)
-                    : Optional.empty();
-        } catch (IOException | JacksonException unreadable) {
-            LOG.warn("Settings in {} are not used: {}", file, unreadable.getMessage());
+            return Optional.of(
+                    new JsonFile<>(file, FORMAT).read().orElseGet(json::createObjectNode));
+        } catch (IOException unreadable) {
+            LOG.warn(
+                    "Settings in {} are not used: {}",
+                    file,
+                    Objects.requireNonNullElse(unreadable.getCause(), unreadable).getMessage());
             return Optional.empty();
         }
+    }
+
+    private static ObjectNode sections(JsonNode document) {
+        JsonFormat.requireIntact(document.isObject());
+        return (ObjectNode) document;
     }
 
     private static Optional<Path> moveAside(Path file) {

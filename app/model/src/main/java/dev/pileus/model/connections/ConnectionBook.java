@@ -1,13 +1,15 @@
 package dev.pileus.model.connections;
 
-import dev.pileus.base.DurableFiles;
-import dev.pileus.base.LimitedInput;
+import dev.pileus.api.Json;
 import dev.pileus.client.Endpoint;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
+import dev.pileus.model.files.DamagedFiles;
+import dev.pileus.model.files.JsonFile;
+import dev.pileus.model.files.JsonFormat;
+import dev.pileus.model.files.JsonFormat.DamagedException;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.Fingerprint;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.Collections;
@@ -16,10 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.SerializationFeature;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -27,26 +26,29 @@ import tools.jackson.databind.node.ObjectNode;
 /// is read again before each change, so that two consoles do not undo each other. Thread-safe.
 public final class ConnectionBook {
     private static final String CONNECTIONS = "connections";
+    private static final JsonFormat<ObjectNode> FORMAT =
+            JsonFormat.unversioned(ConnectionBook::document, JsonFormat::indented);
 
-    private final ConnectionFile file;
+    private final JsonFile<ObjectNode> file;
     private List<SavedConnection> connections = List.of();
     private List<JsonNode> entries = List.of();
     private Optional<Path> setAside = Optional.empty();
 
-    private ConnectionBook(ConnectionFile file) {
+    private ConnectionBook(JsonFile<ObjectNode> file) {
         this.file = file;
     }
 
     /// Loads the saved connections from a directory, which need not exist.
     public static ConnectionBook in(Path directory) throws IOException {
-        var book = new ConnectionBook(new ConnectionFile(directory.resolve("connections.json")));
+        var book =
+                new ConnectionBook(new JsonFile<>(directory.resolve("connections.json"), FORMAT));
         book.load();
         return book;
     }
 
     /// Returns the console's configuration directory, which holds this book.
     public Path directory() {
-        return file.file.resolveSibling("");
+        return file.path().resolveSibling("");
     }
 
     /// Returns the path to which a damaged `connections.json` was moved, if one was found since
@@ -71,7 +73,7 @@ public final class ConnectionBook {
     /// Returns why entries cannot be used, by their names or else by that of the file.
     public synchronized Map<String, Phrase> faults() {
         var faults = new LinkedHashMap<String, Phrase>();
-        var fileName = String.valueOf(file.file.getFileName());
+        var fileName = String.valueOf(file.path().getFileName());
         setAside.ifPresent(
                 copy -> faults.put(fileName, Phrase.of("connect.damaged", copy.toString())));
         for (var entry : entries) {
@@ -262,11 +264,16 @@ public final class ConnectionBook {
         write(document);
     }
 
+    /// Reads the file. A damaged one is moved aside, never overwritten.
     private ObjectNode load() throws IOException {
-        var content = file.read();
-        setAside = content.setAside().or(() -> setAside);
-        read(content.document());
-        return content.document();
+        var document = Json.mapper().createObjectNode();
+        try {
+            document = file.read().orElse(document);
+        } catch (DamagedException damaged) {
+            setAside = Optional.of(DamagedFiles.setAside(file.path()));
+        }
+        read(document);
+        return document;
     }
 
     private void write(ObjectNode document) throws IOException {
@@ -293,44 +300,10 @@ public final class ConnectionBook {
         return entries.addObject();
     }
 
-    /// The JSON file of a [ConnectionBook]: read whole, written atomically, accessible to its owner
-    /// only. A file that is not a JSON object is moved aside, never overwritten.
-    static final class ConnectionFile {
-        static final JsonMapper JSON =
-                JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
-
-        private final Path file;
-
-        ConnectionFile(Path file) {
-            this.file = file;
-        }
-
-        /// The result of reading `connections.json`.
-        ///
-        /// @param document the file's content; an empty object if the file is missing or damaged
-        /// @param setAside where a damaged file was moved
-        record Content(ObjectNode document, Optional<Path> setAside) {}
-
-        Content read() throws IOException {
-            if (Files.notExists(file)) {
-                return new Content(JSON.createObjectNode(), Optional.empty());
-            }
-            try {
-                // Parses bytes, not a string, so that Jackson detects a byte order mark and UTF-16.
-                if (JSON.readTree(LimitedInput.document(file)) instanceof ObjectNode document
-                        && (!document.hasNonNull(CONNECTIONS)
-                                || document.path(CONNECTIONS).isArray())) {
-                    return new Content(document, Optional.empty());
-                }
-            } catch (JacksonException damaged) {
-                // Ignores a JSON syntax error in `connections.json`: the file is then moved aside
-                // as damaged.
-            }
-            return new Content(JSON.createObjectNode(), Optional.of(DamagedFiles.setAside(file)));
-        }
-
-        void write(ObjectNode document) throws IOException {
-            DurableFiles.writePrivate(file, JSON.writeValueAsString(document) + "\n");
-        }
+    private static ObjectNode document(JsonNode parsed) {
+        JsonFormat.requireIntact(
+                parsed.isObject()
+                        && (!parsed.hasNonNull(CONNECTIONS) || parsed.path(CONNECTIONS).isArray()));
+        return (ObjectNode) parsed;
     }
 }

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 
 /// The file lock that allows one writer of a file or folder. The operating system releases it when
 /// its process ends.
-public final class WriterLock {
+public final class WriterLock implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WriterLock.class);
 
     /// The lock files that this process holds. They must not be opened twice, since closing a
@@ -59,7 +59,9 @@ public final class WriterLock {
         return held != null && Files.notExists(file);
     }
 
-    public void release() {
+    /// Releases the lock, which may be acquired again.
+    @Override
+    public void close() {
         if (held == null) {
             return;
         }

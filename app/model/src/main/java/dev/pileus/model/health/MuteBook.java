@@ -2,6 +2,7 @@ package dev.pileus.model.health;
 
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.files.JsonFormat;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.Fingerprint;
 import java.io.IOException;
@@ -105,7 +106,7 @@ public final class MuteBook {
 
     /// Returns the message for a failure to read or write the file of muted findings.
     public Phrase explain(IOException failure) {
-        return failure instanceof MuteFile.NewerException
+        return failure instanceof JsonFormat.NewerException
                 ? Phrase.of("health.mutes.newer", file.path().toString())
                 : Phrase.of("health.mutes.failed", file.path().toString(), ErrorTexts.of(failure));
     }

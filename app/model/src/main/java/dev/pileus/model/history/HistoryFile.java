@@ -1,7 +1,7 @@
 package dev.pileus.model.history;
 
 import dev.pileus.base.DurableFiles;
-import dev.pileus.model.connections.DamagedFiles;
+import dev.pileus.model.files.DamagedFiles;
 import dev.pileus.model.history.HistoryFault.Kind;
 import dev.pileus.model.history.HistoryStore.Read;
 import java.io.IOException;

@@ -113,7 +113,7 @@ final class HistoryWriter {
         } catch (HistoryFault failure) {
             LOG.warn("The history's period was not ended: {}", failure.getMessage());
         } finally {
-            lock.release();
+            lock.close();
         }
     }
 
@@ -194,7 +194,7 @@ final class HistoryWriter {
     /// Sets an idle status and releases the writer lock, so that another console can record.
     private void idleAndReleaseLock(Status reason) {
         status = reason;
-        lock.release();
+        lock.close();
     }
 
     private void recover(Instant now, HistoryFault failure) {

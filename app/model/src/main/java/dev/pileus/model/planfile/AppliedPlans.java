@@ -1,8 +1,8 @@
 package dev.pileus.model.planfile;
 
-import dev.pileus.api.Json;
 import dev.pileus.base.DurableFiles;
-import dev.pileus.base.LimitedInput;
+import dev.pileus.model.files.JsonFile;
+import dev.pileus.model.files.JsonFormat;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -11,14 +11,14 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
 
 /// Remembers which plan files were run on this computer, by the window or a command. Before a plan
 /// sends its first request, a folder is created for it in `applied-plans`; that creation is atomic
 /// between processes.
 public final class AppliedPlans {
     private static final int VERSION = 1;
-    private static final String RESULT = "result.json";
+    private static final JsonFormat<RunRecord> FORMAT =
+            JsonFormat.ofRecord(VERSION, RunRecord.class, JsonFormat::line);
 
     private final Path directory;
     private final InstantSource time;
@@ -46,19 +46,9 @@ public final class AppliedPlans {
 
     /// Returns the latest run of a plan; empty if there was none.
     Optional<RunRecord> of(SavedPlan plan) {
-        var folder = folder(plan);
-        if (!Files.exists(folder)) {
-            return Optional.empty();
-        }
-        try {
-            var run =
-                    Json.mapper()
-                            .readValue(
-                                    LimitedInput.document(folder.resolve(RESULT)), RunRecord.class);
-            return Optional.of(run != null && run.version() == VERSION ? run : RunRecord.UNKNOWN);
-        } catch (IOException | JacksonException unknown) {
-            return Optional.of(RunRecord.UNKNOWN);
-        }
+        return Files.exists(folder(plan))
+                ? Optional.of(result(plan).readIfUsable().orElse(RunRecord.UNKNOWN))
+                : Optional.empty();
     }
 
     /// Records that a plan file begins to run, unless it was run before.
@@ -74,16 +64,17 @@ public final class AppliedPlans {
             if (!again) {
                 return false;
             }
-            Files.deleteIfExists(folder.resolve(RESULT));
+            Files.deleteIfExists(result(plan).path());
         }
         return true;
     }
 
     void end(SavedPlan plan, boolean done) throws IOException {
-        DurableFiles.writePrivate(
-                folder(plan).resolve(RESULT),
-                Json.mapper().writeValueAsString(new RunRecord(VERSION, time.instant(), done))
-                        + "\n");
+        result(plan).write(new RunRecord(VERSION, time.instant(), done));
+    }
+
+    private JsonFile<RunRecord> result(SavedPlan plan) {
+        return new JsonFile<>(folder(plan).resolve("result.json"), FORMAT);
     }
 
     private Path folder(SavedPlan plan) {

@@ -1,5 +1,6 @@
 package dev.pileus.model.rolling;
 
+import dev.pileus.model.files.WriterLock;
 import dev.pileus.model.text.Remark;
 import java.time.Duration;
 import java.util.List;
@@ -24,13 +25,13 @@ final class RunDriver implements AutoCloseable {
     private final Thread thread;
     private volatile boolean driving = true;
 
-    private RunDriver(RunContext context, RunStore.Lock lock) {
+    private RunDriver(RunContext context, WriterLock lock) {
         this.context = context;
         machine = new RunMachine(context);
         thread = Thread.ofVirtual().name("rolling").unstarted(() -> run(lock));
     }
 
-    static RunDriver start(RunContext context, RunStore.Lock lock) {
+    static RunDriver start(RunContext context, WriterLock lock) {
         var driver = new RunDriver(context, lock);
         driver.thread.start();
         return driver;
@@ -51,7 +52,7 @@ final class RunDriver implements AutoCloseable {
         }
     }
 
-    private void run(RunStore.Lock lock) {
+    private void run(WriterLock lock) {
         var why = List.<Remark>of();
         try {
             while (!context.run().hasEnded()) {
@@ -85,7 +86,7 @@ final class RunDriver implements AutoCloseable {
         }
     }
 
-    private void leave(RunStore.Lock lock, List<Remark> why) {
+    private void leave(WriterLock lock, List<Remark> why) {
         stepping.lock();
         try {
             try (lock) {

@@ -1,5 +1,6 @@
 package dev.pileus.model.rolling;
 
+import dev.pileus.model.files.JsonFormat;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
@@ -9,11 +10,11 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.SerializationFeature;
@@ -41,40 +42,25 @@ final class RunFile {
                                     .addDeserializer(Phrase.class, new PhraseReader()))
                     .build();
 
+    static final JsonFormat<RunState> FORMAT =
+            JsonFormat.versioned(VERSION, RunFile::read, RunFile::write);
+
     private RunFile() {}
 
-    /// The result of parsing a run file: a run, a newer format version, or damaged content.
-    sealed interface Content {
-        record Run(RunState state) implements Content {}
-
-        record Newer() implements Content {}
-
-        record Damaged() implements Content {}
-    }
-
-    static String write(RunState state) {
+    private static String write(RunState state) {
         var document = JSON.createObjectNode().put("version", VERSION).putPOJO("run", state);
         return JSON.writeValueAsString(document) + "\n";
     }
 
-    static Content read(byte[] bytes) {
-        try {
-            var document = JSON.readTree(bytes);
-            int version = document.path("version").asInt(0);
-            if (version > VERSION) {
-                return new Content.Newer();
-            }
-            if (version < 1 || !(document.path("run") instanceof ObjectNode run)) {
-                return new Content.Damaged();
-            }
-            if (version == 1) {
-                run.putArray("noout");
-            }
-            var state = JSON.treeToValue(run, RunState.class);
-            return isConsistent(state) ? new Content.Run(state) : new Content.Damaged();
-        } catch (JacksonException damaged) {
-            return new Content.Damaged();
+    private static RunState read(JsonNode document) {
+        JsonFormat.requireIntact(document.path("run").isObject());
+        var run = (ObjectNode) document.path("run");
+        if (document.path("version").asInt() == 1) {
+            run.putArray("noout");
         }
+        var state = JSON.treeToValue(run, RunState.class);
+        JsonFormat.requireIntact(isConsistent(state));
+        return state;
     }
 
     private static boolean isConsistent(RunState run) {

@@ -5,15 +5,17 @@ import dev.pileus.base.LimitedInput;
 import dev.pileus.base.Retry;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.connections.ClusterConnection;
-import dev.pileus.model.connections.DamagedFiles;
 import dev.pileus.model.connections.Route;
+import dev.pileus.model.files.DamagedFiles;
+import dev.pileus.model.files.JsonFile;
+import dev.pileus.model.files.JsonFormat.DamagedException;
+import dev.pileus.model.files.JsonFormat.NewerException;
 import dev.pileus.model.files.WriterLock;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.Fingerprint;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -26,9 +28,9 @@ import org.slf4j.LoggerFactory;
 final class RunStore {
     private static final Logger LOG = LoggerFactory.getLogger(RunStore.class);
 
-    /// The number of attempts to take the lock, since another console takes it briefly to test
-    /// whether the run is being executed.
-    private static final int LOCK_ATTEMPTS = 5;
+    /// Tries several times, since another console takes the lock briefly to test whether the run is
+    /// being executed.
+    private static final Retry WHILE_LOCKED = Retry.every(Duration.ofMillis(50)).times(5);
 
     private final Path folder;
     private final String cluster;
@@ -92,30 +94,14 @@ final class RunStore {
 
     /// Returns the request of the saved run. Unlike [#load], it leaves a damaged file where it is.
     Optional<RollingRequest> lastRequest() {
-        try {
-            return RunFile.read(LimitedInput.document(file()))
-                            instanceof RunFile.Content.Run(var state)
-                    ? Optional.of(state.request())
-                    : Optional.empty();
-        } catch (IOException none) {
-            return Optional.empty();
-        }
+        return json().readIfUsable().map(RunState::request);
     }
 
     Optional<RunState> load() {
         try {
-            return switch (RunFile.read(LimitedInput.document(file()))) {
-                case RunFile.Content.Run(var state) -> Optional.of(state);
-                case RunFile.Content.Newer() ->
-                        throw refused(Phrase.of("rollingrun.file.newer", file().toString()));
-                case RunFile.Content.Damaged() ->
-                        throw refused(
-                                Phrase.of(
-                                        "rollingrun.file.damaged",
-                                        DamagedFiles.setAside(file()).toString()));
-            };
-        } catch (NoSuchFileException none) {
-            return Optional.empty();
+            return readOrSetAside();
+        } catch (NewerException newer) {
+            throw refused(Phrase.of("rollingrun.file.newer", file().toString()));
         } catch (IOException failed) {
             throw refused(
                     Phrase.of(
@@ -125,39 +111,39 @@ final class RunStore {
         }
     }
 
+    private Optional<RunState> readOrSetAside() throws IOException {
+        try {
+            return json().read();
+        } catch (DamagedException damaged) {
+            var copy = DamagedFiles.setAside(file());
+            throw refused(Phrase.of("rollingrun.file.damaged", copy.toString()));
+        }
+    }
+
     /// Returns once the state is on the disk.
     void save(RunState state) {
-        write(file(), RunFile.write(state));
+        try {
+            json().write(state);
+        } catch (IOException failed) {
+            throw unwritable(file(), failed);
+        }
     }
 
     Path saveBackup(String run, String dump) {
         var file = folder.resolve("database-" + run + ".sql");
-        write(file, dump);
-        return file;
-    }
-
-    private void write(Path file, String text) {
         try {
-            DurableFiles.writePrivate(file, text);
-
+            DurableFiles.writePrivate(file, dump);
         } catch (IOException failed) {
             throw unwritable(file, failed);
         }
+        return file;
     }
 
-    /// The file lock that entitles one console to execute the run; released at the latest when the
-    /// process ends.
-    interface Lock extends AutoCloseable {
-        @Override
-        void close();
-    }
-
-    /// Takes the lock, and fails if another console on this computer has it.
-    Lock lock() {
+    /// Takes the lock that entitles one console to execute the run, and fails if another console on
+    /// this computer has it.
+    WriterLock lock() {
         var lock =
-                Retry.every(Duration.ofMillis(50))
-                        .times(LOCK_ATTEMPTS)
-                        .poll(this::tryLock, Optional::isPresent)
+                tryLock(WHILE_LOCKED)
                         .orElseThrow(() -> refused(Phrase.of("rollingrun.refused.locked")));
         rememberKey();
         return lock;
@@ -179,26 +165,24 @@ final class RunStore {
     /// Returns whether a console holds the run's lock. Creates no lock file if there was never a
     /// run.
     boolean isLocked() {
-        if (Files.notExists(lockFile())) {
+        if (Files.notExists(json().lockFile())) {
             return false;
         }
-        var lock = tryLock();
-        lock.ifPresent(Lock::close);
+        var lock = tryLock(Retry.immediately(1));
+        lock.ifPresent(WriterLock::close);
         return lock.isEmpty();
     }
 
-    private Path lockFile() {
-        return folder.resolve(cluster + ".lock");
+    private JsonFile<RunState> json() {
+        return new JsonFile<>(file(), RunFile.FORMAT, folder.resolve(cluster + ".lock"));
     }
 
-    private Optional<Lock> tryLock() {
-        var file = lockFile();
-        var lock = new WriterLock(file);
+    private Optional<WriterLock> tryLock(Retry attempts) {
         try {
-            DurableFiles.closeDirectory(file);
-            return lock.acquire() ? Optional.of(lock::release) : Optional.empty();
+            DurableFiles.closeDirectory(file());
+            return json().lock(attempts);
         } catch (IOException failed) {
-            throw unwritable(file, failed);
+            throw unwritable(json().lockFile(), failed);
         }
     }
 

@@ -3,8 +3,8 @@ package dev.pileus.model.connections;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pileus.api.Json;
 import dev.pileus.client.Endpoint;
-import dev.pileus.model.connections.ConnectionBook.ConnectionFile;
 import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.IdentityFiles;
 import java.io.IOException;
@@ -87,7 +87,7 @@ class ConnectionBookTest {
         var book = ConnectionBook.in(directory);
         assertThat(book.connections()).extracting(SavedConnection::name).containsExactly("prod");
         book.save(prod());
-        var document = ConnectionFile.JSON.readTree(Files.readString(file()));
+        var document = Json.mapper().readTree(Files.readString(file()));
         assertThat(document.path("version").asInt()).isEqualTo(7);
         var entries = document.path("connections");
         assertThat(entries.path(0).path("colour").asString()).isEqualTo("red");

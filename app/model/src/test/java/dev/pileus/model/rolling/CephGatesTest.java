@@ -14,6 +14,7 @@ import dev.pileus.model.rolling.RollingRequest.Job;
 import dev.pileus.model.rolling.RollingRequest.Pace;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
+import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -189,14 +190,15 @@ class CephGatesTest {
     }
 
     @Test
-    void opensARunOfTheFirstFormat() {
+    void opensARunOfTheFirstFormat() throws IOException {
         var run = reboot("m4").run();
         var first =
-                RunFile.write(run)
+                RunFile.FORMAT
+                        .text(run)
                         .replaceFirst("\"version\" : 2", "\"version\" : 1")
                         .replaceFirst(",\\s*\"noout\" : \\[ ]", "");
         assertThat(first).contains("\"version\" : 1").doesNotContain("noout");
 
-        assertThat(RunFile.read(first.getBytes(UTF_8))).isEqualTo(new RunFile.Content.Run(run));
+        assertThat(RunFile.FORMAT.parse("run.json", first.getBytes(UTF_8))).isEqualTo(run);
     }
 }

@@ -9,6 +9,8 @@ import dev.pileus.model.rolling.RollingRequest.Job;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Remark;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.List;
@@ -80,7 +82,7 @@ final class FakeConsole {
     private void save(RunState state) {
         boolean fatal = ++saves == fatalSave;
         if (!fatal || diesAfterWriting) {
-            file = RunFile.write(state);
+            file = RunFile.FORMAT.text(state);
         }
         if (fatal) {
             throw new Killed();
@@ -96,9 +98,16 @@ final class FakeConsole {
     void reopen() {
         context = newContext();
         machine = new RunMachine(context);
-        var saved =
-                ((RunFile.Content.Run) RunFile.read(file.getBytes(StandardCharsets.UTF_8))).state();
+        var saved = parse();
         context.journal().reset(Optional.of(saved.hasEnded() ? saved : Decisions.resumed(saved)));
+    }
+
+    private RunState parse() {
+        try {
+            return RunFile.FORMAT.parse("run.json", file.getBytes(StandardCharsets.UTF_8));
+        } catch (IOException unusable) {
+            throw new UncheckedIOException(unusable);
+        }
     }
 
     int saves() {

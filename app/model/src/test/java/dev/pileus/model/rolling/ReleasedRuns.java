@@ -21,7 +21,7 @@ final class ReleasedRuns {
         var folder = Files.createDirectories(Path.of(arguments[0], "runs"));
         for (var job : JOBS) {
             var run = pausedMidway(new FakeCluster(3), job).run();
-            Files.writeString(folder.resolve(fileName(job)), RunFile.write(run));
+            Files.writeString(folder.resolve(fileName(job)), RunFile.FORMAT.text(run));
         }
     }
 

@@ -253,7 +253,7 @@ public final class BackupJournal {
             return run;
         }
         var abandoned = file.lock(run.number());
-        abandoned.ifPresent(WriterLock::release);
+        abandoned.ifPresent(WriterLock::close);
         return abandoned.isPresent() ? run.ended(Result.KILLED, "", Optional.empty()) : run;
     }
 

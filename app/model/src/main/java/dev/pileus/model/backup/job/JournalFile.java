@@ -9,11 +9,14 @@ import dev.pileus.model.backup.run.Consistency;
 import dev.pileus.model.backup.run.Consistency.Mode;
 import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.files.JsonFile;
+import dev.pileus.model.files.JsonFormat;
+import dev.pileus.model.files.JsonFormat.DamagedException;
+import dev.pileus.model.files.JsonFormat.NewerException;
 import dev.pileus.model.files.WriterLock;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,13 +29,16 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The files of one cluster's [BackupJournal]: `journal.json`, and for run N the list of its
 /// archives in `N.json` and, while it runs, the lock `N.lock`.
 record JournalFile(Path directory) {
     private static final int VERSION = 5;
+    private static final JsonFormat<Content> FORMAT =
+            JsonFormat.versioned(
+                    VERSION, JournalFile::content, content -> JsonFormat.indented(tree(content)));
     private static final Retry WHILE_LOCKED =
             Retry.every(Duration.ofMillis(20)).within(Duration.ofSeconds(10)).uninterruptibly();
 
@@ -72,67 +78,58 @@ record JournalFile(Path directory) {
         return String.valueOf(directory.getFileName());
     }
 
-    private Path path() {
-        return directory.resolve("journal.json");
+    private JsonFile<Content> json() {
+        return new JsonFile<>(
+                directory.resolve("journal.json"), FORMAT, directory.resolve("journal.lock"));
     }
 
     /// Returns empty if there is no file. Fails for a damaged or newer one, which is never
     /// overwritten.
     Optional<Content> read() {
         try {
-            var tree = Json.mapper().readTree(LimitedInput.document(path()));
-            int version = tree.path("version").asInt(0);
-            if (version < 1 || version > VERSION) {
-                throw new FailedException(
-                        Phrase.of(
-                                version > VERSION
-                                        ? "backupjob.file.newer"
-                                        : "backupjob.file.damaged",
-                                path().toString()));
-            }
-            if (version == 1 && tree instanceof ObjectNode fields) {
-                var only = fields.deepCopy().retain("setup", "access", "set_up_at");
-                fields.putArray("schedules")
-                        .addAll(only.hasNonNull("setup") ? List.of(only) : List.of());
-            }
-            if (version < 5) {
-                // These versions stored `snapshot` also if the user had chosen no mode.
-                for (var saved : tree.path("schedules")) {
-                    if (saved.at("/setup/consistency") instanceof ObjectNode consistency
-                            && consistency.path("mode").asString("").equals(Mode.SNAPSHOT.id())) {
-                        consistency.put("mode", Mode.AUTO.id());
-                    }
-                }
-            }
-            return Optional.of(Json.mapper().treeToValue(tree, Content.class));
-        } catch (NoSuchFileException none) {
-            return Optional.empty();
-        } catch (JacksonException e) {
-            throw new FailedException(Phrase.of("backupjob.file.damaged", path().toString()));
+            return json().read();
+        } catch (NewerException newer) {
+            throw refused("backupjob.file.newer");
+        } catch (DamagedException damaged) {
+            throw refused("backupjob.file.damaged");
         } catch (IOException e) {
             throw failed(e);
         }
     }
 
+    private static Content content(JsonNode tree) {
+        int version = tree.path("version").asInt();
+        if (version == 1 && tree instanceof ObjectNode fields) {
+            var only = fields.deepCopy().retain("setup", "access", "set_up_at");
+            fields.putArray("schedules")
+                    .addAll(only.hasNonNull("setup") ? List.of(only) : List.of());
+        }
+        if (version < 5) {
+            // These versions stored `snapshot` also if the user had chosen no mode.
+            for (var saved : tree.path("schedules")) {
+                if (saved.at("/setup/consistency") instanceof ObjectNode consistency
+                        && consistency.path("mode").asString("").equals(Mode.SNAPSHOT.id())) {
+                    consistency.put("mode", Mode.AUTO.id());
+                }
+            }
+        }
+        return Json.mapper().treeToValue(tree, Content.class);
+    }
+
     /// Reads, changes and writes the content under a lock that excludes other consoles.
     Content change(ClusterTraits cluster, UnaryOperator<Content> change) {
-        var lock = new WriterLock(directory.resolve("journal.lock"));
-        if (!WHILE_LOCKED.until(() -> acquire(lock))) {
-            throw new FailedException(Phrase.of("backupjob.file.locked", path().toString()));
-        }
-        try {
+        try (var _ =
+                json().lock(WHILE_LOCKED).orElseThrow(() -> refused("backupjob.file.locked"))) {
             var before = read().orElse(Content.empty(cluster));
             var after = change.apply(before);
             if (!after.equals(before)) {
-                DurableFiles.writePrivate(path(), tree(after).toPrettyString() + "\n");
+                json().write(after);
                 deleteUnused(before, after);
                 BackupWatch.refreshAll();
             }
             return after;
         } catch (IOException e) {
             throw failed(e);
-        } finally {
-            lock.release();
         }
     }
 
@@ -189,7 +186,12 @@ record JournalFile(Path directory) {
 
     /// Takes the lock of a run; empty if its process still holds it.
     Optional<WriterLock> lock(long run) {
-        return Optional.of(new WriterLock(directory.resolve(run + ".lock"))).filter(this::acquire);
+        var lock = new WriterLock(directory.resolve(run + ".lock"));
+        try {
+            return lock.acquire() ? Optional.of(lock) : Optional.empty();
+        } catch (IOException e) {
+            throw failed(e);
+        }
     }
 
     void writeHoldings(long run, List<Holding> holdings) {
@@ -209,12 +211,8 @@ record JournalFile(Path directory) {
                                 Holding[].class));
     }
 
-    private boolean acquire(WriterLock lock) {
-        try {
-            return lock.acquire();
-        } catch (IOException e) {
-            throw failed(e);
-        }
+    private FailedException refused(String key) {
+        return new FailedException(Phrase.of(key, json().path().toString()));
     }
 
     FailedException failed(IOException failure) {

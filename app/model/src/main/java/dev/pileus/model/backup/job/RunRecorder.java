@@ -150,7 +150,7 @@ public final class RunRecorder implements AutoCloseable {
 
     @Override
     public void close() {
-        lock.ifPresent(WriterLock::release);
+        lock.ifPresent(WriterLock::close);
     }
 
     private void end(RecordedRun ended, Set<RecordedRun> deleted) {

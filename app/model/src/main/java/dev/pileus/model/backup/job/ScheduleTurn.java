@@ -58,6 +58,6 @@ public final class ScheduleTurn implements AutoCloseable {
 
     @Override
     public void close() {
-        locks.forEach(WriterLock::release);
+        locks.forEach(WriterLock::close);
     }
 }

@@ -44,7 +44,7 @@ record ScratchOwner(Path configuration, String cluster, String id) {
             if (!lock.acquire()) {
                 throw new FailedException(Phrase.of("proof.busy"));
             }
-            return lock::release;
+            return lock::close;
         } catch (IOException e) {
             throw ProofResults.failed(file, e);
         }

@@ -1,8 +1,7 @@
 package dev.pileus.model.backup.restic;
 
-import dev.pileus.api.Json;
-import dev.pileus.base.DurableFiles;
-import dev.pileus.base.LimitedInput;
+import dev.pileus.model.files.JsonFile;
+import dev.pileus.model.files.JsonFormat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,16 +10,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import tools.jackson.core.JacksonException;
 
 /// The runs that this computer has begun, and that have not come as far as their catalog. Only an
 /// entry here shows that snapshots are a draft: a missing catalog may also have been forgotten by
 /// the user's `restic forget`. Callers that change it hold the store's lock.
 record DraftJournal(Path file) {
-    private static final Logger LOG = LoggerFactory.getLogger(DraftJournal.class);
     private static final int VERSION = 1;
+    private static final JsonFormat<Content> FORMAT =
+            JsonFormat.ofRecord(VERSION, Content.class, JsonFormat::compact);
 
     /// The content of the file.
     ///
@@ -66,20 +63,11 @@ record DraftJournal(Path file) {
 
     /// Returns no runs for a file that is missing, damaged or newer, so that nothing is deleted.
     private Map<String, Set<String>> read() {
-        var runs = new TreeMap<String, Set<String>>();
-        try {
-            var tree = Json.mapper().readTree(LimitedInput.document(file));
-            if (tree.path("version").asInt(0) == VERSION) {
-                runs.putAll(Json.mapper().treeToValue(tree, Content.class).runs());
-            }
-        } catch (IOException | JacksonException e) {
-            LOG.debug("No drafts are known from {}: {}", file, e.toString());
-        }
-        return runs;
+        return new TreeMap<>(
+                new JsonFile<>(file, FORMAT).readIfUsable().map(Content::runs).orElse(Map.of()));
     }
 
     private void write(Map<String, Set<String>> runs) throws IOException {
-        DurableFiles.write(
-                file, Json.mapper().writeValueAsString(new Content(VERSION, runs)), "rw-------");
+        new JsonFile<>(file, FORMAT).write(new Content(VERSION, runs));
     }
 }

@@ -1,13 +1,11 @@
 package dev.pileus.model.backup.restic;
 
-import dev.pileus.api.Json;
-import dev.pileus.base.DurableFiles;
-import dev.pileus.base.LimitedInput;
 import dev.pileus.model.backup.store.OwnerFiles;
 import dev.pileus.model.backup.store.StoreException;
+import dev.pileus.model.files.JsonFile;
+import dev.pileus.model.files.JsonFormat;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -19,7 +17,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
 
 /// The variables with which restic opens a repository. In rising precedence, they are those saved
 /// in the workspace, those of the environment, and the source of the password that was chosen in
@@ -32,6 +29,8 @@ public final class ResticAccess {
     static final String REPOSITORY_FILE = "RESTIC_REPOSITORY_FILE";
 
     private static final int VERSION = 1;
+    private static final JsonFormat<Saved> FORMAT =
+            JsonFormat.ofRecord(VERSION, Saved.class, JsonFormat::compact);
     private static final Set<String> PASSWORDS = Set.of(PASSWORD, PASSWORD_FILE, PASSWORD_COMMAND);
     private static final Pattern PATHS =
             Pattern.compile(
@@ -55,7 +54,11 @@ public final class ResticAccess {
     private volatile @Nullable Map<String, String> trial;
 
     /// The content of `access.json`.
-    private record Saved(int version, Map<String, String> variables) {}
+    private record Saved(int version, Map<String, String> variables) {
+        Saved {
+            Objects.requireNonNull(variables, "variables");
+        }
+    }
 
     ResticAccess(ResticLocation location, Path workspace, Map<String, String> environment) {
         this.location = location;
@@ -66,16 +69,10 @@ public final class ResticAccess {
     /// Returns the saved variables.
     public Map<String, String> saved() {
         try {
-            var saved = Json.mapper().readValue(LimitedInput.document(file()), Saved.class);
-            if (saved != null && saved.version() == VERSION && saved.variables() != null) {
-                return saved.variables();
-            }
-        } catch (NoSuchFileException none) {
-            return Map.of();
-        } catch (IOException | JacksonException reportedBelow) {
-            // The remedy is the same as for a later version.
+            return file().read().map(Saved::variables).orElse(Map.of());
+        } catch (IOException unusable) {
+            throw new StoreException(Phrase.of("restic.access", file().path().toString()));
         }
-        throw new StoreException(Phrase.of("restic.access", file().toString()));
     }
 
     /// Saves those of the variables in effect that restic reads and that are no secrets. A saved
@@ -95,8 +92,7 @@ public final class ResticAccess {
         var all = new TreeMap<>(saved());
         overlay(all, kept);
         OwnerFiles.createFolder(workspace);
-        DurableFiles.write(
-                file(), Json.mapper().writeValueAsString(new Saved(VERSION, all)), "rw-------");
+        file().write(new Saved(VERSION, all));
         CHOSEN.put(workspace, choice);
     }
 
@@ -173,7 +169,7 @@ public final class ResticAccess {
         return text;
     }
 
-    private Path file() {
-        return workspace.resolve("access.json");
+    private JsonFile<Saved> file() {
+        return new JsonFile<>(workspace.resolve("access.json"), FORMAT);
     }
 }

@@ -1,30 +1,37 @@
 package dev.pileus.model.backup.restic;
 
-import dev.pileus.api.Json;
 import dev.pileus.base.DurableFiles;
 import dev.pileus.base.LimitedInput;
 import dev.pileus.model.backup.store.OwnerFiles;
+import dev.pileus.model.files.JsonFile;
+import dev.pileus.model.files.JsonFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.core.JacksonException;
 
 /// What this computer keeps about a repository, in its workspace. None of it is needed to restore.
 record ResticNotes(Path workspace) {
     private static final Logger LOG = LoggerFactory.getLogger(ResticNotes.class);
     private static final int VERSION = 1;
+    private static final JsonFormat<Listed> FORMAT =
+            JsonFormat.ofRecord(VERSION, Listed.class, JsonFormat::compact);
 
     /// The content of `listing.json`.
     ///
     /// @param backups for each that is not marked as damaged, the [Snapshot#file] of its snapshots
-    private record Listed(int version, Map<String, Set<String>> backups) {}
+    private record Listed(int version, Map<String, Set<String>> backups) {
+        Listed {
+            Objects.requireNonNull(backups, "backups");
+        }
+    }
 
     /// Returns the random ID of this workspace, whose lock covers the runs that carry it.
     String writer() throws IOException {
@@ -62,8 +69,7 @@ record ResticNotes(Path workspace) {
         }
         try {
             OwnerFiles.createFolder(workspace);
-            var text = Json.mapper().writeValueAsString(new Listed(VERSION, backups));
-            DurableFiles.write(workspace.resolve("listing.json"), text, "rw-------");
+            listingFile().write(new Listed(VERSION, backups));
         } catch (IOException e) {
             LOG.warn("Cannot write to {}: {}", workspace, e.toString());
         }
@@ -71,17 +77,14 @@ record ResticNotes(Path workspace) {
 
     /// Returns whether the last listing showed a backup with a snapshot of that file.
     boolean lists(String name, String file) {
-        try {
-            var listed =
-                    Json.mapper()
-                            .readTree(LimitedInput.document(workspace.resolve("listing.json")));
-            return listed.path("version").asInt(0) == VERSION
-                    && listed.path("backups")
-                            .path(name)
-                            .valueStream()
-                            .anyMatch(one -> file.equals(one.asString()));
-        } catch (IOException | JacksonException unknown) {
-            return false;
-        }
+        return listingFile()
+                .readIfUsable()
+                .map(listed -> listed.backups().get(name))
+                .filter(files -> files.contains(file))
+                .isPresent();
+    }
+
+    private JsonFile<Listed> listingFile() {
+        return new JsonFile<>(workspace.resolve("listing.json"), FORMAT);
     }
 }

@@ -1,8 +1,5 @@
 package dev.pileus.model.backup.restore;
 
-import dev.pileus.api.Json;
-import dev.pileus.base.DurableFiles;
-import dev.pileus.base.LimitedInput;
 import dev.pileus.base.Sha256;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
@@ -11,6 +8,10 @@ import dev.pileus.model.archives.ArchiveTransfer;
 import dev.pileus.model.archives.twins.Twins;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.files.JsonFile;
+import dev.pileus.model.files.JsonFormat;
+import dev.pileus.model.files.JsonFormat.DamagedException;
+import dev.pileus.model.files.JsonFormat.NewerException;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -22,13 +23,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /// Remembers on this computer what unfinished restores have created in one cluster, so that the
 /// next run can tell it from an object that only has the same name. Methods block.
 record RestoreJournal(Path directory) {
     private static final int VERSION = 1;
+    private static final JsonFormat<Entry> FORMAT =
+            JsonFormat.ofRecord(VERSION, Entry.class, JsonFormat::line);
 
     /// The record of one object.
     ///
@@ -109,15 +111,9 @@ record RestoreJournal(Path directory) {
 
     private Optional<Entry> read(Path file) {
         try {
-            var tree = Json.mapper().readTree(LimitedInput.document(file));
-            if (tree.path("version").asInt(0) != VERSION) {
-                throw foreign(file);
-            }
-            return Optional.of(Json.mapper().treeToValue(tree, Entry.class));
-        } catch (NoSuchFileException none) {
-            return Optional.empty();
-        } catch (JacksonException damaged) {
-            throw foreign(file);
+            return new JsonFile<>(file, FORMAT).read();
+        } catch (DamagedException | NewerException foreign) {
+            throw new FailedException(Phrase.of("restore.journal.foreign", file.toString()));
         } catch (IOException e) {
             throw failure(e);
         }
@@ -125,8 +121,7 @@ record RestoreJournal(Path directory) {
 
     private void write(Entry entry) {
         try {
-            DurableFiles.writePrivate(
-                    file(entry.object()), Json.mapper().writeValueAsString(entry) + "\n");
+            new JsonFile<>(file(entry.object()), FORMAT).write(entry);
         } catch (IOException e) {
             throw failure(e);
         }
@@ -145,10 +140,6 @@ record RestoreJournal(Path directory) {
 
     private static String hash(String text) {
         return Sha256.hex(text.getBytes(StandardCharsets.UTF_8)).substring(0, 32);
-    }
-
-    private static FailedException foreign(Path file) {
-        return new FailedException(Phrase.of("restore.journal.foreign", file.toString()));
     }
 
     private FailedException failure(IOException cause) {

@@ -149,7 +149,7 @@ public interface BackupStore {
             if (!lock.acquire()) {
                 throw new StoreException(Phrase.of("backup.folder.locked", location()));
             }
-            return lock::release;
+            return lock::close;
         } catch (IOException e) {
             throw unwritable(e);
         }
@@ -160,7 +160,7 @@ public interface BackupStore {
         try {
             var lock = writerLock();
             boolean free = lock.acquire();
-            lock.release();
+            lock.close();
             return !free;
         } catch (IOException unwritable) {
             return false;

@@ -1,6 +1,5 @@
 package dev.pileus.model.backup.worth;
 
-import dev.pileus.api.Json;
 import dev.pileus.base.DurableFiles;
 import dev.pileus.base.LimitedInput;
 import dev.pileus.model.archives.ArchiveTransfer;
@@ -8,6 +7,10 @@ import dev.pileus.model.backup.store.BackupStore;
 import dev.pileus.model.backup.store.StoredBackup;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.files.JsonFile;
+import dev.pileus.model.files.JsonFormat;
+import dev.pileus.model.files.JsonFormat.DamagedException;
+import dev.pileus.model.files.JsonFormat.NewerException;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -25,7 +28,6 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.core.JacksonException;
 
 /// The stored results of the tests of one store of backups: for each archive the last one, the
 /// best, and that of the last check. Methods block, and throw a [FailedException] for a damaged or
@@ -37,6 +39,8 @@ public record ProofResults(Path shared, Path local) {
     public static final String DIRECTORY = "backup-tests";
 
     private static final int VERSION = 1;
+    private static final JsonFormat<Content> FORMAT =
+            JsonFormat.ofRecord(VERSION, Content.class, JsonFormat::indented);
     private static final Logger LOG = LoggerFactory.getLogger(ProofResults.class);
 
     private record Content(int version, List<ProofResult> results) {
@@ -79,14 +83,15 @@ public record ProofResults(Path shared, Path local) {
                 kept.add(other.notAfter(result.testedAt().minusMillis(1)));
             }
         }
-        var text = text(kept);
+        var content = new Content(VERSION, kept);
         try {
-            DurableFiles.writePrivate(local, text);
+            new JsonFile<>(local, FORMAT).write(content);
         } catch (IOException e) {
             throw failed(local, e);
         }
         try {
-            DurableFiles.write(shared, text, "rw-------");
+            // Creates no directory, since the share may not be mounted.
+            DurableFiles.write(shared, FORMAT.text(content), "rw-------");
         } catch (IOException readOnly) {
             LOG.info("Storing test results only in {}: {}", local, readOnly.toString());
         }
@@ -121,16 +126,13 @@ public record ProofResults(Path shared, Path local) {
                     read().stream()
                             .filter(result -> result.backupAt().equals(backup.startedAt()))
                             .toList();
-            backup.files().addTestResults(text(own).getBytes(StandardCharsets.UTF_8));
+            var text = FORMAT.text(new Content(VERSION, own));
+            backup.files().addTestResults(text.getBytes(StandardCharsets.UTF_8));
             return Optional.empty();
         } catch (IOException | FailedException e) {
             return Optional.of(
                     new Remark(Tone.CAUTION, Phrase.of("proof.unpublished"), ErrorTexts.of(e)));
         }
-    }
-
-    private static String text(List<ProofResult> results) {
-        return Json.mapper().valueToTree(new Content(VERSION, results)).toPrettyString() + "\n";
     }
 
     static List<ProofResult> read(Path file) {
@@ -145,16 +147,10 @@ public record ProofResults(Path shared, Path local) {
 
     static List<ProofResult> parse(String location, byte[] content) {
         try {
-            var tree = Json.mapper().readTree(content);
-            int version = tree.path("version").asInt(0);
-            if (version == VERSION) {
-                return Json.mapper().treeToValue(tree, Content.class).results();
-            }
-            throw new FailedException(
-                    Phrase.of(
-                            version > VERSION ? "proof.file.newer" : "proof.file.damaged",
-                            location));
-        } catch (JacksonException e) {
+            return FORMAT.parse(location, content).results();
+        } catch (NewerException newer) {
+            throw new FailedException(Phrase.of("proof.file.newer", location));
+        } catch (DamagedException damaged) {
             throw new FailedException(Phrase.of("proof.file.damaged", location));
         }
     }

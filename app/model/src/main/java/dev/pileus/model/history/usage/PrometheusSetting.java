@@ -1,21 +1,21 @@
 package dev.pileus.model.history.usage;
 
-import dev.pileus.api.Json;
-import dev.pileus.base.DurableFiles;
-import dev.pileus.base.LimitedInput;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.files.JsonFile;
+import dev.pileus.model.files.JsonFormat;
 import dev.pileus.model.history.HistoryFolder;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import okhttp3.HttpUrl;
-import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /// The Prometheus that scrapes a cluster, and the name of its job.
 public record PrometheusSetting(String address, String job) {
     private static final int VERSION = 1;
+    private static final JsonFormat<PrometheusSetting> FORMAT =
+            JsonFormat.versioned(VERSION, PrometheusSetting::of, PrometheusSetting::text);
 
     /// Returns whether a text is an HTTP or HTTPS address without a login or a query, either of
     /// which may hold a secret.
@@ -36,24 +36,21 @@ public record PrometheusSetting(String address, String job) {
     ///
     /// @throws IOException if the file is damaged or of another version
     public static Optional<PrometheusSetting> read(Path file) throws IOException {
-        if (Files.notExists(file)) {
-            return Optional.empty();
-        }
-        try {
-            var saved = Json.mapper().readTree(LimitedInput.smallText(file));
-            var address = saved.path("address").asString("");
-            var job = saved.path("job").asString("");
-            if (saved.path("version").asInt(0) == VERSION && isAddress(address) && !job.isEmpty()) {
-                return Optional.of(new PrometheusSetting(address, job));
-            }
-        } catch (JacksonException damaged) {
-            throw new IOException(file.toString(), damaged);
-        }
-        throw new IOException(file.toString());
+        return new JsonFile<>(file, FORMAT).read();
     }
 
     public void write(Path file) throws IOException {
-        var saved = Map.of("version", VERSION, "address", address, "job", job);
-        DurableFiles.writePrivate(file, Json.mapper().writeValueAsString(saved));
+        new JsonFile<>(file, FORMAT).write(this);
+    }
+
+    private static PrometheusSetting of(JsonNode saved) {
+        var address = saved.path("address").asString("");
+        var job = saved.path("job").asString("");
+        JsonFormat.requireIntact(isAddress(address) && !job.isEmpty());
+        return new PrometheusSetting(address, job);
+    }
+
+    private String text() {
+        return JsonFormat.compact(Map.of("version", VERSION, "address", address, "job", job));
     }
 }

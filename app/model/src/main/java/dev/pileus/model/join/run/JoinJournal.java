@@ -1,18 +1,20 @@
 package dev.pileus.model.join.run;
 
-import dev.pileus.api.Json;
 import dev.pileus.base.DurableFiles;
 import dev.pileus.base.LimitedInput;
+import dev.pileus.base.Retry;
 import dev.pileus.base.Sha256;
 import dev.pileus.model.archives.ArchiveTransfer;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.files.WriterLock;
+import dev.pileus.model.files.JsonFile;
+import dev.pileus.model.files.JsonFormat;
+import dev.pileus.model.files.JsonFormat.DamagedException;
+import dev.pileus.model.files.JsonFormat.NewerException;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,7 +29,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.core.JacksonException;
 
 /// Keeps the intent of an unfinished join or replacement on this computer, readable by its user
 /// alone. Methods block, and throw a [FailedException] if the file cannot be used.
@@ -35,6 +36,8 @@ public record JoinJournal(Path file) {
     private static final Logger LOG = LoggerFactory.getLogger(JoinJournal.class);
     private static final int VERSION = 2;
     private static final String SUFFIX = ".json";
+    private static final JsonFormat<Entry> FORMAT =
+            JsonFormat.ofRecord(VERSION, Entry.class, JsonFormat::line);
 
     /// How far a run has come. Each step reads from the servers whether it is still needed.
     public enum Stage {
@@ -89,17 +92,10 @@ public record JoinJournal(Path file) {
     }
 
     public Optional<Entry> read() {
-        try (var input = Files.newInputStream(file)) {
-            var tree = Json.mapper().readTree(input);
-            int version = tree.path("version").asInt(0);
-            if (version < 1 || version > VERSION) {
-                throw foreign();
-            }
-            return Optional.of(Json.mapper().treeToValue(tree, Entry.class));
-        } catch (NoSuchFileException none) {
-            return Optional.empty();
-        } catch (JacksonException damaged) {
-            throw foreign();
+        try {
+            return json().read();
+        } catch (DamagedException | NewerException foreign) {
+            throw new FailedException(Phrase.of("joining.journal.foreign", file.toString()));
         } catch (IOException failure) {
             throw unusable(failure);
         }
@@ -140,7 +136,7 @@ public record JoinJournal(Path file) {
 
     private void write(Entry entry) {
         try {
-            DurableFiles.writePrivate(file, Json.mapper().writeValueAsString(entry) + "\n");
+            json().write(entry);
         } catch (IOException failure) {
             throw unusable(failure);
         }
@@ -158,17 +154,15 @@ public record JoinJournal(Path file) {
 
     /// Runs work while no other console on this computer can work on the same member.
     public <T> T exclusively(Supplier<T> work) {
-        var lock = new WriterLock(file.resolveSibling(file.getFileName() + ".lock"));
-        try {
-            if (!lock.acquire()) {
-                throw new FailedException(Phrase.of("joining.journal.locked"));
-            }
+        try (var _ = json().lock(Retry.immediately(1)).orElseThrow(JoinJournal::locked)) {
             return work.get();
         } catch (IOException failure) {
             throw unusable(failure);
-        } finally {
-            lock.release();
         }
+    }
+
+    private JsonFile<Entry> json() {
+        return new JsonFile<>(file, FORMAT);
     }
 
     private static Path folder(Path configuration, ClusterImage cluster) {
@@ -181,8 +175,8 @@ public record JoinJournal(Path file) {
         return Sha256.hex(text.getBytes(StandardCharsets.UTF_8)).substring(0, 32);
     }
 
-    private FailedException foreign() {
-        return new FailedException(Phrase.of("joining.journal.foreign", file.toString()));
+    private static FailedException locked() {
+        return new FailedException(Phrase.of("joining.journal.locked"));
     }
 
     private FailedException unusable(IOException cause) {

@@ -137,6 +137,6 @@ public final class ConsoleLog implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        lock.release();
+        lock.close();
     }
 }

@@ -1,4 +1,4 @@
-package dev.pileus.model.connections;
+package dev.pileus.model.files;
 
 import java.io.IOException;
 import java.nio.file.Files;
