@@ -8,6 +8,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// An IPv4 or IPv6 address, which may be a host's, and the length of its prefix in bits.
+///
+/// Does not use the library IPAddress, nor does [IpLiterals]: its first call costs a command 0.14 s
+/// more, and it accepts texts that are refused here, so that the checks would have to stay.
 public record Subnet(InetAddress address, int length) {
     private static final Pattern CIDR = Pattern.compile("([^/]+)/(\\d{1,3})");
 

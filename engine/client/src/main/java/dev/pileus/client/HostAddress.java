@@ -1,6 +1,6 @@
 package dev.pileus.client;
 
-import dev.pileus.trust.Hosts;
+import dev.pileus.trust.HostNames;
 import java.net.InetAddress;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -22,7 +22,7 @@ public record HostAddress(String host, int port) {
     ///
     /// @throws IllegalArgumentException with a user-facing message in English
     public HostAddress {
-        host = Hosts.normalize(host);
+        host = HostNames.normalize(host);
         if (port < 1 || port > HIGHEST_PORT) {
             throw new IllegalArgumentException("No TCP port: " + port);
         }
@@ -62,7 +62,7 @@ public record HostAddress(String host, int port) {
 
     /// Returns the IP address; empty if the host is a name. Never asks a resolver.
     public Optional<InetAddress> ip() {
-        return Hosts.isAddress(host)
+        return HostNames.isAddress(host)
                 ? Optional.of(InetAddress.ofLiteral(host.replaceFirst("%.*", "")))
                 : Optional.empty();
     }

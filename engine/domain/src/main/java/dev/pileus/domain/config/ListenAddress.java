@@ -1,13 +1,13 @@
 package dev.pileus.domain.config;
 
-import dev.pileus.trust.Hosts;
+import dev.pileus.trust.HostNames;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
 /// Where to listen: a host name or an IP address, and a port.
 ///
-/// @param host in the spelling of [Hosts], without brackets; empty for all interfaces
+/// @param host in the spelling of [HostNames], without brackets; empty for all interfaces
 /// @param port as it was written; validated only when the address is bound
 public record ListenAddress(String host, String port) {
     static final String DEFAULT_PORT = "8443";
@@ -25,7 +25,7 @@ public record ListenAddress(String host, String port) {
     /// releases stored those.
     private static String spelling(String host) {
         try {
-            return Hosts.normalize(host);
+            return HostNames.normalize(host);
         } catch (IllegalArgumentException e) {
             return host;
         }

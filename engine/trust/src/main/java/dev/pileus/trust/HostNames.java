@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /// Normalizes host names and IP addresses to one canonical spelling, for the console and the engine
 /// alike.
-public final class Hosts {
+public final class HostNames {
     private static final int LONGEST_NAME = 254;
 
     /// Matches a DNS name in lower case. Allows underscores, which resolvers accept and
@@ -21,7 +21,7 @@ public final class Hosts {
             Pattern.compile("((0|[1-9][0-9]{0,2})\\.){3}(0|[1-9][0-9]{0,2})");
     private static final Pattern IPV6 = Pattern.compile("([0-9a-fA-F:.]+)(%[\\w.-]+)?");
 
-    private Hosts() {}
+    private HostNames() {}
 
     /// Returns a name in lower case and ASCII, an IPv4 address, or an IPv6 address in its shortest
     /// form (RFC 5952) without brackets. Never asks a resolver.
