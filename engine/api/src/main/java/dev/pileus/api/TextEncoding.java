@@ -1,13 +1,13 @@
 package dev.pileus.api;
 
 import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.PushbackInputStream;
-import java.nio.ByteBuffer;
+import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import org.yaml.snakeyaml.reader.UnicodeReader;
 
 /// Decodes text files that users bring: UTF-8, or UTF-16 with a byte order mark, which Windows
 /// PowerShell writes.
@@ -16,21 +16,32 @@ public final class TextEncoding {
 
     /// Returns the encoding of a file that begins with these bytes.
     public static Charset of(byte[] start) {
-        int mark = start.length < 2 ? 0 : ByteBuffer.wrap(start).getChar();
-        return mark == 0xFEFF || mark == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
+        try (var reader = new UnicodeReader(new ByteArrayInputStream(start))) {
+            // Reads nothing but the mark: the reader has no encoding before its first read.
+            var _ = reader.read(new char[0]);
+            return Charset.forName(reader.getEncoding());
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+    }
+
+    /// Returns the text of a file without a byte order mark. Malformed bytes become U+FFFD.
+    public static String decode(byte[] content) {
+        return withoutMark(new String(content, of(content)));
+    }
+
+    /// Removes the byte order mark that begins a decoded text.
+    public static String withoutMark(String text) {
+        return text.startsWith("\ufeff") ? text.substring(1) : text;
     }
 
     /// Reads the first line of a file or a pipe, without a byte order mark, and closes it.
     ///
     /// @throws IOException also for any other encoding
     public static String firstLine(InputStream file) throws IOException {
-        try (var bytes = new PushbackInputStream(file, 2)) {
-            var start = bytes.readNBytes(2);
-            bytes.unread(start);
-            var line =
-                    new BufferedReader(new InputStreamReader(bytes, of(start).newDecoder()))
-                            .readLine();
-            return line == null ? "" : line.replaceFirst("^\ufeff", "");
+        try (file) {
+            var line = new BufferedReader(new UnicodeReader(file)).readLine();
+            return Objects.requireNonNullElse(line, "");
         }
     }
 }

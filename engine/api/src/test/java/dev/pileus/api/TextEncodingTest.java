@@ -1,5 +1,8 @@
 package dev.pileus.api;
 
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import org.junit.jupiter.api.Test;
+import java.io.ByteArrayInputStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -21,5 +24,20 @@ class TextEncodingTest {
                         (marked ? "\ufeff" : "") + "合言葉 \r\nmore",
                         charset);
         assertThat(TextEncoding.firstLine(Files.newInputStream(file))).isEqualTo("合言葉 ");
+        assertThat(TextEncoding.decode(Files.readAllBytes(file))).isEqualTo("合言葉 \r\nmore");
+    }
+
+    @Test
+    void decodesAFileThatIsShorterThanAMarkOrMalformed() {
+        assertThat(TextEncoding.decode(new byte[0])).isEmpty();
+        assertThat(TextEncoding.decode(new byte[] {'a'})).isEqualTo("a");
+        assertThat(TextEncoding.decode(new byte[] {(byte) 0xe9, '\n'})).isEqualTo("\ufffd\n");
+    }
+
+    @Test
+    void refusesAFirstLineInAnotherEncoding() {
+        var latin = new ByteArrayInputStream(new byte[] {'a', (byte) 0xe9, 'b'});
+
+        assertThatIOException().isThrownBy(() -> TextEncoding.firstLine(latin));
     }
 }

@@ -28,20 +28,19 @@ public final class PemCertificates {
     ///
     /// @throws IdentityException if the file cannot be read or holds no certificate
     public static List<X509Certificate> read(Path file) throws IdentityException {
-        var text = SmallFile.read(file);
-        var der = PemText.der(text);
+        var content = SmallFile.read(file);
         try {
-            return der.isPresent() ? List.of(decode(der.get())) : parse(text);
+            return PemText.isDer(content) ? List.of(decode(content)) : parse(PemText.of(content));
         } catch (CertificateException e) {
-            throw new IdentityException.Malformed(file, problem(text), e);
+            throw new IdentityException.Malformed(file, problem(content), e);
         }
     }
 
-    private static String problem(String content) {
-        if (PemText.der(content).isPresent()) {
+    private static String problem(byte[] content) {
+        if (PemText.isDer(content)) {
             return "is binary but no DER certificate; convert PKCS#12 or PKCS#7 to PEM";
         }
-        var text = PemText.normalize(content);
+        var text = PemText.of(content);
         if (text.contains("-----BEGIN " + LABEL + "-----")) {
             return "holds a PEM certificate that is damaged or cut off";
         }
@@ -100,12 +99,9 @@ public final class PemCertificates {
 
         private SmallFile() {}
 
-        /// Reads a file as Latin-1, in which no byte sequence is a decoding error; PEM itself is
-        /// ASCII.
-        static String read(Path file) throws IdentityException {
+        static byte[] read(Path file) throws IdentityException {
             try {
-                return new String(
-                        LimitedInput.bytes(file, LimitedInput.SMALL), StandardCharsets.ISO_8859_1);
+                return LimitedInput.bytes(file, LimitedInput.SMALL);
             } catch (LimitedInput.LimitException e) {
                 throw new IdentityException.Malformed(file, "is " + e.getMessage(), null);
             } catch (NoSuchFileException e) {

@@ -47,12 +47,11 @@ final class PrivateKeyFile {
     /// @param passphrase null if none was given
     static PrivateKey read(Path file, char @Nullable [] passphrase) throws IdentityException {
         var content = SmallFile.read(file);
-        var pem = PemText.normalize(content);
+        var pem = PemText.of(content);
         try {
-            var der = PemText.der(content);
             var key =
-                    der.isPresent()
-                            ? derKey(der.get())
+                    PemText.isDer(content)
+                            ? derKey(content)
                             : pem.contains(OPENSSH)
                                     ? openSshKey(file, pem, passphrase)
                                     : firstKey(file, pem, passphrase);

@@ -64,7 +64,7 @@ public final class YamlReader {
     }
 
     private static YamlNode parse(String text) {
-        var body = text.startsWith("\uFEFF") ? text.substring(1) : text;
+        var body = TextEncoding.withoutMark(text);
         var source =
                 new SourceText(unescapeSlashes(body.replace("\r\n", "\n").replace('\r', '\n')));
         try {

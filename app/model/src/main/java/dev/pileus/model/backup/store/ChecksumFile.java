@@ -1,5 +1,6 @@
 package dev.pileus.model.backup.store;
 
+import dev.pileus.api.TextEncoding;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -68,9 +69,7 @@ final class ChecksumFile {
     /// Decodes a text file as an editor or a transfer in text mode may have left it. The result has
     /// no byte order mark, and each line ends with LF.
     private static String normalized(byte[] bytes) {
-        boolean wide = bytes.length > 0 && (bytes[0] == (byte) 0xff || bytes[0] == (byte) 0xfe);
-        var text = new String(bytes, wide ? UTF_16 : UTF_8);
-        return text.replaceFirst("^\\uFEFF", "")
+        return TextEncoding.decode(bytes)
                 .replaceAll("\\r+\\n?", "\n")
                 .replaceFirst("\\n*\\z", "\n");
     }
