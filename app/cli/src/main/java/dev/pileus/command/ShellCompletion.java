@@ -15,6 +15,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /// Writes the scripts that complete a command's subcommands, options and values.
+///
+/// Does not use picocli's `AutoComplete`. Its script takes any word for a subcommand, so that
+/// `check --connect backup` offers the options of `backup`. In zsh it shows no descriptions, and
+/// cannot be loaded from `fpath`.
 public final class ShellCompletion {
     private ShellCompletion() {}
 
