@@ -7,21 +7,22 @@ import dev.pileus.model.connections.Route;
 import dev.pileus.model.connections.Target;
 import dev.pileus.model.text.Language;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import javafx.geometry.Dimension2D;
-import org.apache.commons.cli.CommandLine;
-import org.apache.commons.cli.DefaultParser;
-import org.apache.commons.cli.Option;
-import org.apache.commons.cli.Options;
-import org.apache.commons.cli.ParseException;
+import picocli.CommandLine;
+import picocli.CommandLine.MissingParameterException;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 
-/// The options of the console. They are parsed by Commons CLI: picocli, which the other programs
-/// use, would delay the window by 0.1 s.
+/// The options of the console. Uses picocli's programmatic model, since its annotations would delay
+/// the window.
 final class CommandLineOptions {
     private static final String HELP =
             """
@@ -83,10 +84,10 @@ final class CommandLineOptions {
 
     private static final Pattern SIZE = Pattern.compile("([1-9]\\d{2,4})x([1-9]\\d{2,4})");
 
-    private final CommandLine line;
+    private final ParseResult line;
     private final Optional<ConsoleDriver> driver;
 
-    private CommandLineOptions(CommandLine line, Optional<ConsoleDriver> driver) {
+    private CommandLineOptions(ParseResult line, Optional<ConsoleDriver> driver) {
         this.driver = driver;
         this.line = line;
     }
@@ -101,15 +102,26 @@ final class CommandLineOptions {
                     List.of(arguments).indexOf("engine") != 0,
                     "on this system the engine runs only as a sandbox; see pileus sandbox --help");
         }
+        var options = new CommandLineOptions(parse(arguments), driver);
+        if (options.information().isEmpty()) {
+            options.checkValues();
+            options.checkCombination();
+        }
+        return options;
+    }
+
+    private static ParseResult parse(String[] arguments) {
         try {
-            var parser = DefaultParser.builder().setAllowPartialMatching(false).get();
-            var options = new CommandLineOptions(parser.parse(known(), arguments), driver);
-            if (options.information().isEmpty()) {
-                options.checkValues();
-                options.checkCombination();
+            var line = new CommandLine(known()).parseArgs(arguments);
+            for (var word : line.unmatched()) {
+                require(!word.startsWith("-"), "Unrecognized option: " + word);
             }
-            return options;
-        } catch (ParseException wrong) {
+            return line;
+        } catch (MissingParameterException missing) {
+            var option = (OptionSpec) missing.getMissing().getFirst();
+            throw new IllegalArgumentException(
+                    "Missing argument for option: " + option.longestName().substring(2), missing);
+        } catch (ParameterException wrong) {
             throw new IllegalArgumentException(wrong.getMessage(), wrong);
         }
     }
@@ -121,27 +133,31 @@ final class CommandLineOptions {
                         && List.of("sandbox", "engine").contains(arguments.getFirst()));
     }
 
-    private static Options known() {
-        var known =
-                new Options()
-                        .addOption("h", "help", false, "")
-                        .addOption("V", "version", false, "")
-                        .addOption(Option.builder().longOpt("socket-from-stdin").get());
-        WITH_VALUE.forEach(name -> known.addOption(Option.builder().longOpt(name).hasArg().get()));
-        known.addOption(Option.builder().longOpt("sandbox").get());
-        OF_SANDBOX.forEach(name -> known.addOption(Option.builder().longOpt(name).hasArg().get()));
+    private static CommandSpec known() {
+        var known = CommandSpec.create();
+        known.parser()
+                .expandAtFiles(false)
+                .unmatchedArgumentsAllowed(true)
+                .overwrittenOptionsAllowed(true);
+        known.addOption(OptionSpec.builder("-h", "--help").arity("0").build());
+        known.addOption(OptionSpec.builder("-V", "--version").arity("0").build());
+        known.addOption(OptionSpec.builder("--socket-from-stdin").arity("0").build());
+        known.addOption(OptionSpec.builder("--sandbox").arity("0").build());
+        for (var names : List.of(WITH_VALUE, OF_SANDBOX)) {
+            for (var name : names) {
+                known.addOption(OptionSpec.builder("--" + name).type(String.class).build());
+            }
+        }
         return known;
     }
 
     private void checkValues() {
-        var words = line.getArgList();
+        var words = line.unmatched();
         require(
                 words.isEmpty() || words.equals(List.of("console")),
                 "Unknown command '" + String.join(" ", words) + "'; did you mean 'console'?");
         for (var name : WITH_VALUE) {
-            require(
-                    !line.hasOption(name) || line.getOptionValues(name).length == 1,
-                    "--" + name + " is given twice");
+            require(values(name).size() <= 1, "--" + name + " is given twice");
         }
         // Calls the getters to validate their options: each throws if its value is invalid.
         List.<Runnable>of(this::target, this::route, this::language, this::theme, this::size)
@@ -149,7 +165,7 @@ final class CommandLineOptions {
     }
 
     private void checkCombination() {
-        boolean connects = line.hasOption("connect");
+        boolean connects = line.hasMatchedOption("connect");
         boolean sandbox = socketFromStdin() || startsSandbox();
         require(
                 startsSandbox() || sandboxOptions().isEmpty(),
@@ -169,11 +185,11 @@ final class CommandLineOptions {
 
     /// Returns the text that `--help` or `--version` asks for.
     Optional<String> information() {
-        if (line.hasOption("help") || line.getArgList().equals(List.of("help"))) {
+        if (line.hasMatchedOption("help") || line.unmatched().equals(List.of("help"))) {
             return Optional.of(HELP);
         }
 
-        return line.hasOption("version")
+        return line.hasMatchedOption("version")
                 ? Optional.of("Pileus " + ThisProgram.VERSION)
                 : Optional.empty();
     }
@@ -189,20 +205,21 @@ final class CommandLineOptions {
 
     /// Whether the console is to start the sandbox. The launchers for Linux do that themselves.
     boolean startsSandbox() {
-        return line.hasOption("sandbox");
+        return line.hasMatchedOption("sandbox");
     }
 
     /// Returns the options for `sandbox up`, which checks their values.
     List<String> sandboxOptions() {
-        return Stream.of(line.getOptions())
-                .filter(option -> OF_SANDBOX.contains(option.getLongOpt()))
-                .map(option -> "--" + option.getLongOpt() + "=" + option.getValue())
-                .toList();
+        var options = new ArrayList<String>();
+        for (var name : OF_SANDBOX) {
+            values(name).forEach(value -> options.add("--" + name + "=" + value));
+        }
+        return options;
     }
 
     /// Whether standard input will name the unix socket to open.
     boolean socketFromStdin() {
-        return line.hasOption("socket-from-stdin");
+        return line.hasMatchedOption("socket-from-stdin");
     }
 
     /// Returns the trust token, which is a secret.
@@ -249,7 +266,11 @@ final class CommandLineOptions {
     }
 
     private Optional<String> value(String name) {
-        return Optional.ofNullable(line.getOptionValue(name));
+        return values(name).stream().findFirst();
+    }
+
+    private List<String> values(String name) {
+        return line.commandSpec().findOption(name).originalStringValues();
     }
 
     private <T> Optional<T> value(

@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import org.apache.commons.cli.Options;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -33,9 +32,9 @@ class CommandReferenceTest {
                 Class.forName("dev.pileus.desktop.CommandLineOptions").getDeclaredMethod("known");
         parser.setAccessible(true);
         var accepted = new TreeSet<String>();
-        ((Options) parser.invoke(null))
-                .getOptions()
-                .forEach(option -> accepted.add("--" + option.getLongOpt()));
+        ((CommandSpec) parser.invoke(null))
+                .options()
+                .forEach(option -> accepted.add(option.longestName()));
         accepted.remove("--socket-from-stdin"); // only the launcher passes it
         var launcher = Files.readString(Path.of("../../installers/options"));
         var sorted = optionsIn(between(launcher, "sort_options() {", "\n}"));
@@ -101,6 +100,7 @@ class CommandReferenceTest {
         "pileus sa, sandbox",
         "pileus ch, check",
         "pileus check --format j, json junit",
+        "pileus check --connect backup --fo, --format",
         "pileus plan re, remove replace restore",
         "pileus plan evacuate m1 --mode st, stop stateful-stop",
         "pileus apply plan.yaml --a, --acknowledge --again",

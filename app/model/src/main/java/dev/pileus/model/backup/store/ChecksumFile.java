@@ -1,9 +1,8 @@
 package dev.pileus.model.backup.store;
 
-import dev.pileus.api.TextEncoding;
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pileus.api.TextEncoding;
 import dev.pileus.base.Sha256;
 import java.io.IOException;
 import java.util.ArrayList;
