@@ -65,7 +65,7 @@ class PlumbingRulesTest {
                     .and(
                             not(
                                     named(
-                                            "HostPipe|LockedMount|EditCommand|MemberProcess|SshChannel|SshMaster|Watchdog|Decompression|LocalCompression|ResticProcess")))
+                                            "HostPipe|LockedMount|EditCommand|MemberProcess|SshChannel|SshMaster|Watchdog|ResticProcess")))
                     .should()
                     .accessTargetWhere(
                             member(ProcessBuilder.class, "start.*")

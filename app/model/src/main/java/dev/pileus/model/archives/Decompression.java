@@ -1,69 +1,56 @@
 package dev.pileus.model.archives;
 
-import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.text.Phrase;
 import java.io.BufferedInputStream;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.HexFormat;
-import java.util.Map;
 import java.util.zip.GZIPInputStream;
+import org.apache.commons.compress.compressors.CompressorException;
+import org.apache.commons.compress.compressors.CompressorStreamFactory;
 
-/// Unpacks an archive to a plain tarball: gzip itself, other compressions with this computer's
-/// programs.
+/// Unpacks an archive to a plain tarball while it is read.
 public final class Decompression {
     static final int BUFFER = 1 << 16;
-    private static final int SIGNATURE = 3;
 
-    /// The programs by the first bytes of their files.
-    private static final Map<String, String> PROGRAMS =
-            Map.of(
-                    "28b52f", "zstd", "fd377a", "xz", "5d0000", "xz", "425a68", "bzip2", "04224d",
-                    "lz4");
+    /// Limits the dictionary that the header of an xz file may ask for; `xz -9` needs 65 MiB.
+    private static final int MAX_MEMORY_KIB = 512 << 10;
+
+    private static final CompressorStreamFactory STREAMS =
+            new CompressorStreamFactory(true, MAX_MEMORY_KIB);
 
     private Decompression() {}
 
-    /// Returns the tarball, which ends early if a program fails. The caller closes both streams.
-    ///
-    /// @throws FailedException if the program is not installed
+    /// Returns the tarball; closing it closes the archive. Reading fails if the archive is
+    /// truncated or damaged, but a checksum is verified only at the end.
     public static InputStream of(InputStream archive) throws IOException {
         var bytes = new BufferedInputStream(archive, BUFFER);
-        bytes.mark(SIGNATURE);
-        var signature = HexFormat.of().formatHex(bytes.readNBytes(SIGNATURE));
-        bytes.reset();
-        if (signature.startsWith("1f8b")) {
-            return new BufferedInputStream(new GZIPInputStream(bytes, BUFFER), BUFFER);
-        }
-        var program = PROGRAMS.get(signature);
-        return program == null ? bytes : through(program, bytes);
+        var format = format(bytes);
+        var plain =
+                switch (format) {
+                    // Commons Compress rejects the padding after a gzip file, which tar accepts.
+                    case CompressorStreamFactory.GZIP -> new GZIPInputStream(bytes, BUFFER);
+                    case CompressorStreamFactory.ZSTANDARD -> {
+                        ZstdLibrary.load();
+                        yield STREAMS.createCompressorInputStream(format, bytes);
+                    }
+                    case CompressorStreamFactory.XZ,
+                            CompressorStreamFactory.LZMA,
+                            CompressorStreamFactory.BZIP2,
+                            CompressorStreamFactory.LZ4_FRAMED ->
+                            STREAMS.createCompressorInputStream(format, bytes);
+                    default -> bytes;
+                };
+        return new BufferedInputStream(plain, BUFFER);
     }
 
-    private static InputStream through(String program, InputStream bytes) {
-        Process process;
+    /// Returns the name of the compression; empty if there is none.
+    private static String format(BufferedInputStream bytes) throws IOException {
         try {
-            process =
-                    new ProcessBuilder(program, "-dc")
-                            .redirectError(ProcessBuilder.Redirect.DISCARD)
-                            .start();
-        } catch (IOException missing) {
-            throw new FailedException(Phrase.of("restore.import.program", program));
-        }
-        Thread.ofPlatform()
-                .daemon()
-                .name(program)
-                .start(() -> {
-                    try (var input = process.getOutputStream()) {
-                        bytes.transferTo(input);
-                    } catch (IOException | FailedException ended) {
-                        // The reader has closed the tarball, or will find it cut off.
-                    }
-                });
-        return new FilterInputStream(process.getInputStream()) {
-            @Override
-            public void close() {
-                process.destroyForcibly();
+            return CompressorStreamFactory.detect(bytes);
+        } catch (CompressorException unknown) {
+            if (unknown.getCause() instanceof IOException unreadable) {
+                throw unreadable;
             }
-        };
+            return "";
+        }
     }
 }

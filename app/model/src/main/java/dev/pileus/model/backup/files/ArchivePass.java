@@ -149,19 +149,18 @@ final class ArchivePass {
         }
     }
 
-    /// The stored bytes, which a decompressing program is fed from another thread. A failure ends
-    /// the stream, and is kept for the verdict.
+    /// The stored bytes. A failure ends the stream, and is kept for the verdict.
     private static final class Stored extends InputStream {
         private final DigestInputStream input;
-        private volatile long count;
-        private volatile @Nullable Exception failure;
+        private long count;
+        private @Nullable Exception failure;
 
         Stored(InputStream source) {
             input = new DigestInputStream(source, Sha256.newDigest());
         }
 
         @Override
-        public synchronized int read(byte[] buffer, int offset, int length) {
+        public int read(byte[] buffer, int offset, int length) {
             try {
                 int read = failure == null ? input.read(buffer, offset, length) : -1;
                 count += Math.max(0, read);
@@ -178,7 +177,7 @@ final class ArchivePass {
             return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
         }
 
-        synchronized String sha256() {
+        String sha256() {
             return HexFormat.of().formatHex(input.getMessageDigest().digest());
         }
     }

@@ -48,6 +48,11 @@ record ArchiveDownload(
         SurveyReads reads) {
     private static final int ATTEMPTS = 3;
 
+    /// The compressions to ask for if the archive is not kept in them, the cheapest first. `none`
+    /// is not among them: Incus never ends such an export if its client has gone, nor one that has
+    /// filled the server's disk.
+    static final List<String> FAST_ALGORITHMS = List.of("zstd -1", "gzip -1", "gzip");
+
     /// How long a server may take to end an export whose stream has ended.
     private static final Duration WIND_UP = Duration.ofSeconds(10);
 
@@ -75,9 +80,7 @@ record ArchiveDownload(
         boolean rewrites = (marked && one.volume() == null) || !snapshot.isEmpty();
         var algorithms =
                 new ArrayDeque<>(
-                        unpacks(one) && !one.isBucket()
-                                ? PlainDownload.fastAlgorithms()
-                                : List.of("gzip"));
+                        unpacks(one) && !one.isBucket() ? FAST_ALGORITHMS : List.of("gzip"));
         for (int failures = 0; ; ) {
             var before = one.snapshots(api);
             rewrites |= before.stream().anyMatch(StagedExports::isTemporarySnapshot);
@@ -268,8 +271,7 @@ record ArchiveDownload(
                                 new Phrase.Bytes(length),
                                 new Phrase.Bytes(free)));
             }
-            var wanted = owner.format(one);
-            var format = rewrites ? LocalCompression.nearest(wanted) : wanted;
+            var format = owner.format(one);
             var unpacked = new AtomicLong();
             var file =
                     owner.draft.store(
@@ -289,13 +291,12 @@ record ArchiveDownload(
             try {
                 if (!rewrites) {
                     return owner.unpacks(one)
-                            ? ArchiveWriting.unpack(content, algorithm, file, progress)
+                            ? ArchiveWriting.unpack(content, file, progress)
                             : ArchiveWriting.copy(content, format, file, progress);
                 }
                 long size =
                         ArchiveWriting.rewrite(
                                 content,
-                                algorithm,
                                 new SnapshotRewrite(snapshot, lost),
                                 format,
                                 file,

@@ -1,6 +1,7 @@
 package dev.pileus.model.backup.run;
 
 import dev.pileus.base.TimeSlice;
+import dev.pileus.model.archives.Decompression;
 import dev.pileus.model.backup.store.ArchiveFormat;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,33 +28,26 @@ final class ArchiveWriting {
     /// Stores the tarball that is in a download.
     ///
     /// @param progress receives the bytes stored so far
-    static long unpack(
-            InputStream download, String algorithm, OutputStream file, LongConsumer progress)
+    static long unpack(InputStream download, OutputStream file, LongConsumer progress)
             throws IOException {
-        return PlainDownload.read(
-                counted(download, _ -> {}),
-                algorithm,
-                plain -> copy(plain, ArchiveFormat.NONE, file, progress));
+        try (var plain = Decompression.of(counted(download, _ -> {}))) {
+            return copy(plain, ArchiveFormat.NONE, file, progress);
+        }
     }
 
     /// Stores an export after a rewrite, which may leave the download's end unread.
     static long rewrite(
             InputStream download,
-            String algorithm,
             SnapshotRewrite rewrite,
             ArchiveFormat format,
             OutputStream file,
             LongConsumer progress)
             throws IOException {
-        return PlainDownload.read(
-                counted(download, progress),
-                algorithm,
-                plain -> {
-                    try (var sink = Sink.compressing(file, format)) {
-                        rewrite.copy(plain, sink);
-                        return sink.count;
-                    }
-                });
+        try (var plain = Decompression.of(counted(download, progress));
+                var sink = Sink.compressing(file, format)) {
+            rewrite.copy(plain, sink);
+            return sink.count;
+        }
     }
 
     /// Returns a view of a download, which closing it leaves open.

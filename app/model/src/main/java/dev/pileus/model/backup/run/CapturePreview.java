@@ -48,10 +48,6 @@ record CapturePreview(CapturePlan plan, BackupRoom room, BackupSettings settings
         if (!commanded.isEmpty()) {
             remarks.add(Remark.neutral("backup.plan.commands", names(commanded)));
         }
-        if (disks().anyMatch(Disk::snapshot)
-                && LocalCompression.nearest(settings.format()) != settings.format()) {
-            remarks.add(Remark.caution("backup.plan.compressor", settings.compression()));
-        }
         remarks.addAll(Capture.remarks(plan.expected()));
         return remarks;
     }

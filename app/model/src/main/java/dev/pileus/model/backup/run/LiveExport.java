@@ -93,7 +93,7 @@ public record LiveExport(
 
     /// Returns what prevents an export with a compression, which is empty for gzip.
     public List<Remark> obstacles(String compression) {
-        if (!compression.isEmpty() && !LocalCompression.offers(compression)) {
+        if (!compression.isEmpty() && !BackupSettings.COMPRESSIONS.contains(compression)) {
             return List.of(Remark.danger("exports.live.compression", compression));
         }
         return faults.stream().map(fault -> new Remark(Tone.DANGER, refusal(), fault)).toList();
@@ -169,7 +169,7 @@ public record LiveExport(
         var rewrite = new SnapshotRewrite("", new LostAttributes(false), _ -> true);
         try (var input = Files.newInputStream(archive);
                 var output = OwnerFiles.open(target)) {
-            ArchiveWriting.rewrite(input, "gzip", rewrite, format, output, _ -> {});
+            ArchiveWriting.rewrite(input, rewrite, format, output, _ -> {});
         }
         OwnerFiles.sync(target);
     }

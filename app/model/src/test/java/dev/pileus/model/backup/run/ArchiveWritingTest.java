@@ -2,7 +2,6 @@ package dev.pileus.model.backup.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.pileus.model.backup.store.ArchiveFormat;
 import dev.pileus.model.backup.store.StoreException;
@@ -26,7 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ParameterizedClass
 @EnumSource(
         value = ArchiveFormat.class,
-        names = {"GZIP", "ZSTD"})
+        names = {"GZIP", "ZSTD", "XZ"})
 class ArchiveWritingTest {
     private final ArchiveFormat format;
     private final ByteArrayOutputStream stored = new ByteArrayOutputStream();
@@ -38,7 +37,6 @@ class ArchiveWritingTest {
 
     @BeforeEach
     void createTarball(@TempDir Path folder) throws IOException {
-        assumeTrue(LocalCompression.nearest(format) == format);
         var noise = new byte[500_000];
         new Random(1).nextBytes(noise);
         var backup = Files.createDirectory(folder.resolve("backup"));
@@ -101,19 +99,13 @@ class ArchiveWritingTest {
     }
 
     private long unpack(byte[] download, OutputStream file) throws IOException {
-        return ArchiveWriting.unpack(
-                new ByteArrayInputStream(download), format.algorithm(), file, _ -> {});
+        return ArchiveWriting.unpack(new ByteArrayInputStream(download), file, _ -> {});
     }
 
     private long rewrite(byte[] download) throws IOException {
         var rewrite = new SnapshotRewrite("", new LostAttributes(false));
         return ArchiveWriting.rewrite(
-                new ByteArrayInputStream(download),
-                format.algorithm(),
-                rewrite,
-                ArchiveFormat.NONE,
-                stored,
-                _ -> {});
+                new ByteArrayInputStream(download), rewrite, ArchiveFormat.NONE, stored, _ -> {});
     }
 
     private byte[] packed(byte[] plain) throws IOException {

@@ -176,7 +176,7 @@ class UnpackedBackupIT {
 
     private static void acceptsTheFastCompressions(ServerApi api) throws IOException {
         var source = ExportSource.instance("default", "db");
-        for (var algorithm : PlainDownload.fastAlgorithms()) {
+        for (var algorithm : ArchiveDownload.FAST_ALGORITHMS) {
             long size =
                     api.backups()
                             .storeAndRead(
@@ -186,7 +186,6 @@ class UnpackedBackupIT {
                                     (content, _) ->
                                             ArchiveWriting.unpack(
                                                     content,
-                                                    algorithm,
                                                     OutputStream.nullOutputStream(),
                                                     _ -> {}));
             assertThat(size).isPositive();
