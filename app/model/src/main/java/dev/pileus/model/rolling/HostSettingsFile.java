@@ -1,5 +1,10 @@
 package dev.pileus.model.rolling;
 
+import tools.jackson.databind.JsonNode;
+import dev.pileus.model.files.JsonFormat.NewerException;
+import dev.pileus.model.files.JsonFormat.DamagedException;
+import dev.pileus.model.files.JsonFormat;
+import dev.pileus.model.files.JsonFile;
 import dev.pileus.api.Json;
 import dev.pileus.base.DurableFiles;
 import dev.pileus.base.LimitedInput;
@@ -25,6 +30,8 @@ import tools.jackson.core.JacksonException;
 /// @param addresses its HTTPS addresses, which do the same after it was renamed
 record HostSettingsFile(Path file, String connection, List<String> addresses) {
     private static final int VERSION = 1;
+    private static final JsonFormat<Saved> FORMAT =
+            JsonFormat.versioned(VERSION, HostSettingsFile::saved, JsonFormat::indented);
 
     private record Saved(
             int version, String connection, List<String> addresses, HostSettings settings) {}
@@ -51,17 +58,16 @@ record HostSettingsFile(Path file, String connection, List<String> addresses) {
 
     Optional<HostSettings> read() {
         try {
-            var document = Json.mapper().readTree(LimitedInput.document(file));
-            if (document.path("version").asInt(0) != VERSION
-                    || !document.path("settings").isObject()) {
-                throw refused("services.file.unusable");
-            }
-            return Optional.of(Json.mapper().treeToValue(document, Saved.class).settings());
-        } catch (NoSuchFileException none) {
-            return Optional.empty();
-        } catch (IOException | JacksonException damaged) {
-            throw refused("services.file.unusable");
+            return new JsonFile<>(file, FORMAT).read().map(Saved::settings);
+        } catch (IOException unusable) {
+            throw new RollingRunner.RefusedException(
+                    Phrase.of("services.file.unusable", file.toString()));
         }
+    }
+
+    private static Saved saved(JsonNode document) {
+        JsonFormat.requireIntact(document.path("settings").isObject());
+        return Json.mapper().treeToValue(document, Saved.class);
     }
 
     /// Replaces the settings. A file that cannot be read is left as it is.
@@ -69,13 +75,7 @@ record HostSettingsFile(Path file, String connection, List<String> addresses) {
         read();
         requireUsable(settings);
         try {
-            DurableFiles.writePrivate(
-                    file,
-                    Json.mapper()
-                                    .valueToTree(
-                                            new Saved(VERSION, connection, addresses, settings))
-                                    .toPrettyString()
-                            + "\n");
+            new JsonFile<>(file, FORMAT).write(new Saved(VERSION, connection, addresses, settings));
         } catch (IOException failed) {
             throw new RollingRunner.RefusedException(
                     Phrase.of(
@@ -123,7 +123,4 @@ record HostSettingsFile(Path file, String connection, List<String> addresses) {
         }
     }
 
-    private RuntimeException refused(String key) {
-        return new RollingRunner.RefusedException(Phrase.of(key, file.toString()));
-    }
 }
