@@ -1,5 +1,9 @@
 package dev.pileus.command;
 
+import javax.xml.stream.XMLStreamWriter;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLOutputFactory;
+import java.io.StringWriter;
 import dev.pileus.model.health.CheckFinding;
 import dev.pileus.model.health.CheckId;
 import dev.pileus.model.health.Severity;
@@ -20,14 +24,12 @@ final class CheckJunit {
 
     private static final String CLASS_NAME = "pileus.check";
 
+    private final XMLStreamWriter xml;
     private final Messages messages;
-    private final String className;
-    private final StringBuilder cases = new StringBuilder();
-    private int tests;
 
-    private CheckJunit(Messages messages, String className) {
+    private CheckJunit(XMLStreamWriter xml, Messages messages) {
+        this.xml = xml;
         this.messages = messages;
-        this.className = className;
     }
 
     static String of(CheckResult result, Messages messages) {
@@ -45,105 +47,148 @@ final class CheckJunit {
 
     private static String document(
             List<CheckResult> results, UnaryOperator<String> className, Messages messages) {
-        var suites = new StringBuilder();
-        int tests = 0;
-        for (var result : results) {
-            var writer = new CheckJunit(messages, className.apply(result.target()));
-            suites.append(writer.suite(result));
-            tests += writer.tests;
+        var text = new StringWriter();
+        try {
+            var xml = XMLOutputFactory.newDefaultFactory().createXMLStreamWriter(text);
+            new CheckJunit(xml, messages).suites(results, className);
+            xml.flush();
+        } catch (XMLStreamException malformed) {
+            throw new IllegalStateException(malformed);
         }
-        return """
-        <?xml version="1.0" encoding="UTF-8"?>
-        <testsuites %s>
-        %s</testsuites>
-        """
-                .formatted(counts(tests, results), suites);
+        return NOT_ASCII
+                .matcher(text.toString())
+                .replaceAll(found -> "&#" + found.group().codePointAt(0) + ";");
     }
 
-    private static String counts(int tests, List<CheckResult> results) {
-        var reports = results.stream().map(CheckResult::report).toList();
-        return "tests=\"%s\" failures=\"%s\" errors=\"%s\""
-                .formatted(
-                        tests,
-                        reports.stream()
-                                .mapToInt(one ->
-                                        one.count(Severity.ERROR) + one.count(Severity.WARNING))
-                                .sum(),
-                        reports.stream().mapToInt(one -> one.unchecked().size()).sum());
+    private void suites(List<CheckResult> results, UnaryOperator<String> className)
+            throws XMLStreamException {
+        xml.writeStartDocument("UTF-8", "1.0");
+        xml.writeCharacters("\n");
+        xml.writeStartElement("testsuites");
+        counts(results);
+        for (var result : results) {
+            suite(result, className.apply(result.target()));
+        }
+        xml.writeCharacters("\n");
+        xml.writeEndElement();
+        xml.writeCharacters("\n");
     }
 
-    private String suite(CheckResult result) {
+    private void counts(List<CheckResult> results) throws XMLStreamException {
+        int tests = 0;
+        int failures = 0;
+        int errors = 0;
+        for (var result : results) {
+            var report = result.report();
+            tests += report.findings().size() + report.unchecked().size() + report.passed().size();
+            tests += skippedCount(result);
+            failures += report.count(Severity.ERROR) + report.count(Severity.WARNING);
+            errors += report.unchecked().size();
+        }
+        attribute("tests", tests);
+        attribute("failures", failures);
+        attribute("errors", errors);
+    }
+
+    private static int skippedCount(CheckResult result) {
+        return result.report().notApplicable().size() + result.report().muted().size();
+    }
+
+    private void suite(CheckResult result, String className) throws XMLStreamException {
+        var checkedAt = result.report().checkedAt().truncatedTo(ChronoUnit.SECONDS);
+        xml.writeCharacters("\n  ");
+        xml.writeStartElement("testsuite");
+        attribute("name", ("pileus check " + result.target()).strip());
+        counts(List.of(result));
+        attribute("skipped", skippedCount(result));
+        attribute(
+                "timestamp",
+                DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(checkedAt.atOffset(ZoneOffset.UTC)));
+        cases(result, className);
+        xml.writeCharacters("\n  ");
+        xml.writeEndElement();
+    }
+
+    private void cases(CheckResult result, String className) throws XMLStreamException {
         var report = result.report();
-        report.findings().forEach(one -> add(one.code(), one.subject(), body(one)));
-        report.unchecked()
-                .forEach(one ->
-                        add(
-                                one.code(),
-                                "",
-                                "<error type=\"unchecked\" message=\""
-                                        + text(one.reason())
-                                        + "\"/>"));
-        report.passed().forEach(code -> add(code, "", ""));
-        report.notApplicable().forEach(one -> add(one.code(), "", skipped(one.reason())));
+        for (var finding : report.findings()) {
+            startCase(className, finding.code(), finding.subject());
+            body(finding);
+            xml.writeEndElement();
+        }
+        for (var check : report.unchecked()) {
+            startCase(className, check.code(), "");
+            xml.writeEmptyElement("error");
+            attribute("type", "unchecked");
+            attribute("message", messages.text(check.reason()));
+            xml.writeEndElement();
+        }
+        for (var code : report.passed()) {
+            xml.writeCharacters("\n    ");
+            xml.writeEmptyElement("testcase");
+            caseName(className, code, "");
+        }
+        for (var check : report.notApplicable()) {
+            startCase(className, check.code(), "");
+            endSkipped(check.reason());
+        }
         for (var muted : report.muted()) {
             var finding = muted.finding();
-            var reason =
+            startCase(className, finding.code(), finding.subject());
+            endSkipped(
                     Phrase.of(
                             "command.check.muted",
                             finding.code(),
                             new Phrase.FullMoment(muted.until()),
-                            finding.headline());
-            add(finding.code(), finding.subject(), skipped(reason));
+                            finding.headline()));
         }
-        return """
-          <testsuite name="%2$s" %1$s skipped="%3$s" timestamp="%4$s">
-        %5$s  </testsuite>
-        """
-                .formatted(
-                        counts(tests, List.of(result)),
-                        escape(("pileus check " + result.target()).strip()),
-                        report.notApplicable().size() + report.muted().size(),
-                        DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(
-                                report.checkedAt()
-                                        .truncatedTo(ChronoUnit.SECONDS)
-                                        .atOffset(ZoneOffset.UTC)),
-                        cases);
     }
 
-    private String body(CheckFinding finding) {
-        var details = text(finding.message()) + "\n" + text(finding.remedy().advice());
-        return finding.severity() == Severity.NOTE
-                ? "<system-out>" + details + "</system-out>"
-                : "<failure type=\"%s\" message=\"%s\">%s</failure>"
-                        .formatted(finding.severity().word(), text(finding.headline()), details);
+    private void startCase(String className, CheckId code, String subject)
+            throws XMLStreamException {
+        xml.writeCharacters("\n    ");
+        xml.writeStartElement("testcase");
+        caseName(className, code, subject);
     }
 
-    private String skipped(Phrase reason) {
-        return "<skipped message=\"" + text(reason) + "\"/>";
+    private void caseName(String className, CheckId code, String subject)
+            throws XMLStreamException {
+        attribute("classname", className);
+        attribute("name", (code + " " + subject).strip());
     }
 
-    private void add(CheckId code, String subject, String body) {
-        tests++;
-        cases.append("    <testcase classname=\"" + escape(className) + "\" name=\"")
-                .append(escape((code + " " + subject).strip()))
-                .append(body.isEmpty() ? "\"/>\n" : "\">" + body + "</testcase>\n");
+    private void body(CheckFinding finding) throws XMLStreamException {
+        if (finding.severity() == Severity.NOTE) {
+            xml.writeStartElement("system-out");
+        } else {
+            xml.writeStartElement("failure");
+            attribute("type", finding.severity().word());
+            attribute("message", messages.text(finding.headline()));
+        }
+        line(finding.message());
+        xml.writeCharacters("\n");
+        line(finding.remedy().advice());
+        xml.writeEndElement();
     }
 
-    private String text(Phrase phrase) {
-        return escape(messages.text(phrase));
+    private void endSkipped(Phrase reason) throws XMLStreamException {
+        xml.writeEmptyElement("skipped");
+        attribute("message", messages.text(reason));
+        xml.writeEndElement();
     }
 
-    /// Escapes text for XML and replaces control characters, most of which XML forbids even as
-    /// character references.
-    private static String escape(String text) {
-        var escaped =
-                Printable.line(text)
-                        .replace("&", "&amp;")
-                        .replace("<", "&lt;")
-                        .replace(">", "&gt;")
-                        .replace("\"", "&quot;");
-        return NOT_ASCII
-                .matcher(escaped)
-                .replaceAll(found -> "&#" + found.group().codePointAt(0) + ";");
+    /// Replaces control characters, most of which XML forbids even as character references.
+    private void attribute(String name, Object value) throws XMLStreamException {
+        xml.writeAttribute(name, Printable.line(value.toString()));
+    }
+
+    /// Writes text as it would stand in an attribute; the writer itself leaves quotes unescaped.
+    private void line(Phrase phrase) throws XMLStreamException {
+        var parts = Printable.line(messages.text(phrase)).split("\"", -1);
+        xml.writeCharacters(parts[0]);
+        for (int index = 1; index < parts.length; index++) {
+            xml.writeEntityRef("quot");
+            xml.writeCharacters(parts[index]);
+        }
     }
 }

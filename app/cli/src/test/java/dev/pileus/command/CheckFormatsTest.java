@@ -121,6 +121,22 @@ class CheckFormatsTest {
     }
 
     @Test
+    void junitIsAsciiWithOneCaseOnEachLine() {
+        var report = result(GAP, Severity.NOTE).report();
+        assertThat(CheckJunit.of(new CheckResult("本番", report), ENGLISH))
+                .startsWith(
+                        """
+                        <?xml version="1.0" encoding="UTF-8"?>
+                        <testsuites tests="5" failures="0" errors="1">
+                          <testsuite name="pileus check &#26412;&#30058;" tests="5" failures="0" \
+                        errors="1" skipped="2" timestamp="1970-01-01T00:00:00">
+                        """)
+                .contains("<system-out>a&quot;&lt;&amp;]]&gt;")
+                .contains("\n    <testcase classname=\"pileus.check\" name=\"POOL_FULL\"/>\n")
+                .endsWith("</testcase>\n  </testsuite>\n</testsuites>\n");
+    }
+
+    @Test
     void metricsEscapeTheirLabelsAndRepeatNoSample() {
         var samples =
                 CheckMetrics.of(result(GAP, Severity.ERROR, Severity.ERROR))

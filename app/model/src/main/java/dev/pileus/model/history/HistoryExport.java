@@ -1,5 +1,7 @@
 package dev.pileus.model.history;
 
+import org.apache.commons.csv.QuoteMode;
+import org.apache.commons.csv.CSVFormat;
 import dev.pileus.api.Json;
 import dev.pileus.base.DurableFiles;
 import dev.pileus.model.history.RecordedEntry.Gap;
@@ -26,6 +28,9 @@ public final class HistoryExport {
     private static final String HEADER =
             "time,id,type,action,severity,kind,project,name,member,author,protocol,address,text,"
                     + "key,before,after,message";
+
+    private static final CSVFormat QUOTED =
+            CSVFormat.RFC4180.builder().setQuoteMode(QuoteMode.ALL).get();
 
     /// Matches the start of a cell that a spreadsheet would read as a formula, a number, a date, a
     /// truth value or an error instead of text.
@@ -82,7 +87,7 @@ public final class HistoryExport {
         if (format == Format.CSV) {
             // Writes a byte order mark, without which Excel reads UTF-8 in the system's code page.
             out.write("\ufeff" + HEADER + "\r\n");
-            return store.forEach(query, most, (entry, _) -> out.write(csv(entry)));
+            return store.forEach(query, most, (entry, _) -> writeRows(entry, out));
         }
         out.write("{\"version\":" + VERSION + ",\"entries\":[");
         long count =
@@ -97,13 +102,16 @@ public final class HistoryExport {
         return count;
     }
 
-    /// Quotes a cell, with an apostrophe in front if a spreadsheet would not keep it as text.
-    static String cell(String text) {
-        var plain = Normalizer.normalize(text, Normalizer.Form.NFKC);
-        var safe = INNER_FORMULA.matcher(text).replaceAll("$1'");
-        return (NOT_TEXT.matcher(plain).lookingAt() ? "\"'" : "\"")
-                + safe.replace("\"", "\"\"")
-                + '"';
+    /// Writes quoted cells, and ends the row.
+    static void writeCells(Stream<String> cells, Appendable out) throws IOException {
+        QUOTED.printRecord(out, cells.map(HistoryExport::asText).toArray());
+    }
+
+    /// Adds an apostrophe where a spreadsheet would not keep a cell as text.
+    private static String asText(String cell) {
+        var plain = Normalizer.normalize(cell, Normalizer.Form.NFKC);
+        var safe = INNER_FORMULA.matcher(cell).replaceAll("$1'");
+        return NOT_TEXT.matcher(plain).lookingAt() ? "'" + safe : safe;
     }
 
     /// Returns the fields of an entry that JSON and CSV share, in the order of the CSV header.
@@ -145,8 +153,8 @@ public final class HistoryExport {
         return json;
     }
 
-    /// Formats an entry as CSV: one row per changed value, or a single row if it has none.
-    private String csv(RecordedEntry entry) {
+    /// Writes an entry as CSV: one row per changed value, or a single row if it has none.
+    private void writeRows(RecordedEntry entry, Writer out) throws IOException {
         var message =
                 entry.content() instanceof Gap
                         ? EntryTexts.lines(entry).stream()
@@ -158,17 +166,15 @@ public final class HistoryExport {
                         ? List.of(new ValueChange("", "", "", false))
                         : entry.changes();
         var common = fields(entry).values();
-        var rows = new StringBuilder();
         for (var change : changes) {
             var cells =
                     Stream.concat(
                             common.stream().map(String::valueOf),
                             Stream.of(change.key(), change.before(), change.after(), message));
-            rows.append(entry.at()).append(',').append(entry.id()).append(',');
-            rows.append(cells.map(HistoryExport::cell).collect(Collectors.joining(",")));
-            rows.append("\r\n");
+            // The time and the ID need neither quotes nor the guard.
+            out.write(entry.at() + "," + entry.id() + ",");
+            writeCells(cells, out);
         }
-        return rows.toString();
     }
 
     private static Map<String, Object> subject(HistorySubject subject) {

@@ -1,5 +1,7 @@
 package dev.pileus.model.history;
 
+import java.io.IOException;
+import java.util.stream.Stream;
 import static dev.pileus.model.history.RecordingBench.DEPLOY;
 import static dev.pileus.model.history.RecordingBench.LAPTOP;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -105,14 +107,21 @@ class HistoryReadingTest {
     }
 
     @Test
-    void cellsStayTextInASpreadsheet() {
+    void cellsStayTextInASpreadsheet() throws IOException {
         assertThat(
                         List.of(
                                 "=1+1", " +1", "-a", "@x", "\t=1", "＝A1", "1e5", ".5", "$5", "TRUE",
                                 "mar-1"))
-                .allSatisfy(text -> assertThat(HistoryExport.cell(text)).startsWith("\"'"));
-        assertThat(HistoryExport.cell("a;=1")).isEqualTo("\"a;'=1\"");
-        assertThat(HistoryExport.cell("web-01")).isEqualTo("\"web-01\"");
+                .allSatisfy(text -> assertThat(cell(text)).startsWith("\"'"));
+        assertThat(cell("a;=1")).isEqualTo("\"a;'=1\"");
+        assertThat(cell("web-01")).isEqualTo("\"web-01\"");
+        assertThat(cell("a \"b\",\nc")).isEqualTo("\"a \"\"b\"\",\nc\"");
+    }
+
+    private static String cell(String text) throws IOException {
+        var row = new StringBuilder();
+        HistoryExport.writeCells(Stream.of(text), row);
+        return row.toString().stripTrailing();
     }
 
     @Test

@@ -68,6 +68,8 @@ enum SqlFormat {
         return value == null ? "<nil>" : value.toString();
     }
 
+    /// Quotes only where CSV requires it. Commons CSV would also quote an empty first field, and
+    /// one that begins with `#` or a space, which changes what scripts read.
     private static String field(String text) {
         return text.matches("(?s).*[\",\r\n].*") ? '"' + text.replace("\"", "\"\"") + '"' : text;
     }
