@@ -1,20 +1,20 @@
 package dev.pileus.command;
 
-import javax.xml.stream.XMLStreamWriter;
-import javax.xml.stream.XMLStreamException;
-import javax.xml.stream.XMLOutputFactory;
-import java.io.StringWriter;
 import dev.pileus.model.health.CheckFinding;
 import dev.pileus.model.health.CheckId;
 import dev.pileus.model.health.Severity;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
+import java.io.StringWriter;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import javax.xml.stream.XMLOutputFactory;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamWriter;
 
 /// Formats a health report as JUnit XML. Errors and warnings are failures, a check that could not
 /// run is an error, and muted findings and checks that do not apply are skipped.

@@ -53,8 +53,8 @@ public record ImportPlan(
     /// begins.
     private static final double CHECKED = 0.2;
 
-    /// The overall progress (0 to 1) once the archive has been uploaded.
-    private static final double SENT = 0.8;
+    /// The share of the remaining progress that the upload takes.
+    private static final double SENT = 0.75;
 
     public ImportPlan {
         obstacles = List.copyOf(obstacles);
@@ -183,21 +183,16 @@ public record ImportPlan(
             var server = context.server();
             boolean ofVolume = subject instanceof Entity.Volume;
             if (ofVolume) {
-                ArchiveTransfer.requireFreeName(
+                ArchiveUpload.requireFreeName(
                         server, new Entity.Volume(pool, subject.project(), subject.name(), member));
             }
             long size = file.toFile().length();
             var archive =
                     BackupArchive.verify(
                             file, ofVolume, ArchiveTransfer.progress(size, 0, CHECKED, context));
-            var progress = ArchiveTransfer.progress(size, CHECKED, SENT, context);
             try {
-                ArchiveTransfer.onServer(() -> {
-                    var accepted =
-                            ArchiveTransfer.send(
-                                    context.stopped(), size, progress, sent -> send(server, sent));
-                    context.part(SENT, 1).finishWithProgress(accepted, TIMEOUT);
-                });
+                new ArchiveUpload(new ArchiveSource.Local(file), SENT, TIMEOUT)
+                        .run(context.part(CHECKED, 1), sent -> send(server, sent));
             } catch (ClientException | FailedException failure) {
                 var words = ErrorTexts.reason(ErrorTexts.of(failure));
                 if (archive.type().isEmpty() && words instanceof Phrase.Verbatim) {
@@ -224,7 +219,7 @@ public record ImportPlan(
                         ? calls.importVolume(project, pool, member, name, converted)
                         : calls.importVolume(project, pool, member, file, name, sent);
             }
-            var calls = ArchiveTransfer.receiver(server, member).backups();
+            var calls = ArchiveUpload.receiver(server, member).backups();
             return converts
                     ? calls.importInstance(project, name, pool, "", converted)
                     : calls.importInstance(project, file, name, pool, sent);

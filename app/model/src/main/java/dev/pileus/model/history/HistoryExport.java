@@ -1,7 +1,5 @@
 package dev.pileus.model.history;
 
-import org.apache.commons.csv.QuoteMode;
-import org.apache.commons.csv.CSVFormat;
 import dev.pileus.api.Json;
 import dev.pileus.base.DurableFiles;
 import dev.pileus.model.history.RecordedEntry.Gap;
@@ -19,6 +17,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.QuoteMode;
 
 /// Writes the history entries that a query selects as JSON or CSV, newest first. Only the field
 /// `text`, and in CSV the description of a recording gap, depend on the language. All methods

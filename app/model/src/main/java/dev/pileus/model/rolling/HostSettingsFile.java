@@ -1,27 +1,22 @@
 package dev.pileus.model.rolling;
 
-import tools.jackson.databind.JsonNode;
-import dev.pileus.model.files.JsonFormat.NewerException;
-import dev.pileus.model.files.JsonFormat.DamagedException;
-import dev.pileus.model.files.JsonFormat;
-import dev.pileus.model.files.JsonFile;
 import dev.pileus.api.Json;
-import dev.pileus.base.DurableFiles;
-import dev.pileus.base.LimitedInput;
 import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.files.JsonFile;
+import dev.pileus.model.files.JsonFormat;
 import dev.pileus.model.hosts.HostAccess;
 import dev.pileus.model.hosts.HostSettings;
 import dev.pileus.model.hosts.services.HostStatements;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /// The JSON file of one cluster's [HostSettings]. Failures are [RollingRunner.RefusedException]s.
 ///
@@ -122,5 +117,4 @@ record HostSettingsFile(Path file, String connection, List<String> addresses) {
             return "";
         }
     }
-
 }

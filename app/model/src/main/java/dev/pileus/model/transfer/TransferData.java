@@ -3,7 +3,7 @@ package dev.pileus.model.transfer;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.archives.ArchiveSource;
-import dev.pileus.model.archives.ArchiveTransfer;
+import dev.pileus.model.archives.ArchiveUpload;
 import dev.pileus.model.backup.restore.ArchiveImport;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepContext;
@@ -51,7 +51,7 @@ final class TransferData {
                 throw new FailedException(Phrase.of("transfer.changed", original.title()));
             }
             var volume = new VolumeCopy(original, one.place());
-            ArchiveTransfer.requireFreeName(target, volume.place().volume());
+            ArchiveUpload.requireFreeName(target, volume.place().volume());
             begun.add(volume);
             var files = Optional.of(volume.send(archives, nextPart(context)));
             volumes.add(

@@ -1,7 +1,5 @@
 package dev.pileus.model.history;
 
-import java.io.IOException;
-import java.util.stream.Stream;
 import static dev.pileus.model.history.RecordingBench.DEPLOY;
 import static dev.pileus.model.history.RecordingBench.LAPTOP;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,6 +14,7 @@ import dev.pileus.model.resources.SampleKind;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Tone;
+import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -24,6 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

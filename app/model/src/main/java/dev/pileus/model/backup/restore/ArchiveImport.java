@@ -8,7 +8,7 @@ import dev.pileus.client.BackupCalls;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.archives.ArchiveSource;
-import dev.pileus.model.archives.ArchiveTransfer;
+import dev.pileus.model.archives.ArchiveUpload;
 import dev.pileus.model.archives.twins.TwinDevices;
 import dev.pileus.model.backup.store.BackupItem;
 import dev.pileus.model.change.ErrorTexts;
@@ -97,23 +97,14 @@ public sealed interface ArchiveImport extends Task {
 
     private static void upload(
             StepContext context, ArchiveSource file, Function<LongConsumer, Accepted> request) {
-        long size = file.size();
-        ArchiveTransfer.onServer(() ->
-                context.part(SENT, 1)
-                        .finishWithProgress(
-                                ArchiveTransfer.send(
-                                        context.stopped(),
-                                        size,
-                                        ArchiveTransfer.progress(size, 0, SENT, context),
-                                        request),
-                                TIMEOUT));
+        new ArchiveUpload(file, SENT, TIMEOUT).run(context, request);
     }
 
     record OfVolume(ArchiveSource file, ImportTarget target, InstantSource time)
             implements ArchiveImport {
         @Override
         public void requireFreeName(ServerApi server) {
-            ArchiveTransfer.requireFreeName(server, target.volume());
+            ArchiveUpload.requireFreeName(server, target.volume());
         }
 
         @Override

@@ -7,7 +7,7 @@ import dev.pileus.client.Endpoint;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.ServerClient;
 import dev.pileus.client.Timeouts;
-import dev.pileus.model.archives.ArchiveTransfer;
+import dev.pileus.model.archives.ArchiveUpload;
 import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.trust.ClientCertificates;
 import dev.pileus.trust.ClientIdentity;
@@ -45,7 +45,7 @@ public enum MemberUpload {
 
     /// Finds the best way to a member, and changes nothing.
     public static MemberUpload to(ServerApi server, String member) {
-        var told = ArchiveTransfer.receiver(server, member).server().get();
+        var told = ArchiveUpload.receiver(server, member).server().get();
         if (member.isEmpty()
                 || member.equals(told.environment().serverName())
                 || Capabilities.of(told).archives().importsOnTarget()) {
@@ -72,7 +72,7 @@ public enum MemberUpload {
     /// Runs an import with the client that is to send its archive.
     void send(ServerApi server, ImportTarget target, Consumer<ServerApi> upload) {
         switch (this) {
-            case DIRECT -> upload.accept(ArchiveTransfer.receiver(server, target.member()));
+            case DIRECT -> upload.accept(ArchiveUpload.receiver(server, target.member()));
             case CERTIFICATE -> sendWithCertificate(server, target, upload);
             case MOVE -> upload.accept(server);
         }

@@ -3,7 +3,9 @@ package dev.pileus.model.instances.iso;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.archives.ArchiveSource;
 import dev.pileus.model.archives.ArchiveTransfer;
+import dev.pileus.model.archives.ArchiveUpload;
 import dev.pileus.model.archives.ImportPlan;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
@@ -117,15 +119,9 @@ public record IsoUploadPlan(
         public void run(StepContext context) {
             var server = context.server();
             requireIso();
-            ArchiveTransfer.requireFreeName(server, volume);
-            long size = file.toFile().length();
-            var progress = ArchiveTransfer.progress(size, 0, SENT, context);
-            ArchiveTransfer.onServer(() -> {
-                var accepted =
-                        ArchiveTransfer.send(
-                                context.stopped(), size, progress, sent -> send(server, sent));
-                context.finish(accepted, TIMEOUT);
-            });
+            ArchiveUpload.requireFreeName(server, volume);
+            new ArchiveUpload(new ArchiveSource.Local(file), SENT, TIMEOUT)
+                    .run(context, sent -> send(server, sent));
         }
 
         private Accepted send(ServerApi server, LongConsumer sent) {
