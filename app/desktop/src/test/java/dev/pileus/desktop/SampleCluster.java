@@ -19,6 +19,7 @@ import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.MemberImage.LoadSample;
 import dev.pileus.model.cluster.MemberImage.MemberLoad;
+import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.UnreadPart;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -60,14 +61,19 @@ public final class SampleCluster {
     /// The same without the warnings, which the server refused to tell.
     public static ClusterImage withoutWarnings(String reason) {
         var image = image();
-        var refused = List.of(new UnreadPart(UnreadPart.Part.WARNINGS, reason));
+        var refused =
+                List.of(new UnreadPart(UnreadPart.Part.WARNINGS, Trouble.refused(500, reason)));
         return of(image.link(), image.members(), List.of(), image.certificates(), refused);
     }
 
     /// Returns the cluster with the last known members, after their list could not be refreshed.
     public static ClusterImage withStaleMembers() {
         var image = image();
-        var unread = List.of(new UnreadPart(UnreadPart.Part.MEMBERS, "context deadline exceeded"));
+        var unread =
+                List.of(
+                        new UnreadPart(
+                                UnreadPart.Part.MEMBERS,
+                                Trouble.refused(500, "context deadline exceeded")));
         return of(image.link(), image.members(), image.warnings(), image.certificates(), unread);
     }
 

@@ -8,7 +8,7 @@ import tools.jackson.core.util.JsonParserDelegate;
 import tools.jackson.databind.JsonNode;
 
 /// A JSON parser that limits the number of values, since a tiny one takes many times its size in
-/// memory. Beyond a limit, it throws a [StreamConstraintsException].
+/// memory. Beyond a limit, it throws a [LimitException].
 public final class LimitedParser extends JsonParserDelegate {
     /// The limit for one array or object.
     private static final int MOST_ELEMENTS = 500_000;
@@ -49,7 +49,23 @@ public final class LimitedParser extends JsonParserDelegate {
 
     private static void requireWithin(int count, int limit) {
         if (count > limit) {
-            throw new StreamConstraintsException("larger than " + limit + " elements");
+            throw new LimitException(limit);
+        }
+    }
+
+    /// Thrown when a document has too many elements.
+    public static final class LimitException extends StreamConstraintsException {
+        private static final long serialVersionUID = 1L;
+
+        private final int limit;
+
+        private LimitException(int limit) {
+            super("larger than " + limit + " elements");
+            this.limit = limit;
+        }
+
+        public int limit() {
+            return limit;
         }
     }
 }

@@ -84,7 +84,7 @@ record Answer(Endpoint endpoint, ApiRequest request, boolean isAsync, Buffer jso
             }
             return reader.apply(parser);
         } catch (JacksonException e) {
-            throw unreadable(e.getOriginalMessage(), e);
+            throw new ClientException(Faults.ofJson(e), endpoint, request.toString(), e);
         }
     }
 

@@ -76,7 +76,7 @@ final class AnswerReader {
         } catch (StreamReadException e) {
             throw failed(withoutEnvelope(response, "no JSON envelope"), e);
         } catch (JacksonException e) {
-            throw failed(new Failure.Unreadable(e.getOriginalMessage()), e);
+            throw failed(Faults.ofJson(e), e);
         }
     }
 
@@ -152,7 +152,7 @@ final class AnswerReader {
     private IOException broken(JacksonIOException e) {
         var cause = e.getCause();
         if (cause instanceof LimitedInput.LimitException tooLarge) {
-            throw failed(new Failure.Unreadable(Faults.text(tooLarge)), e);
+            throw failed(Faults.tooLarge(tooLarge), e);
         }
         return cause == null ? new IOException(e) : cause;
     }

@@ -81,7 +81,7 @@ public final class CertificateCalls {
             // Retries with the token in the password field, where servers without
             // `explicit_trust_token` expect it. An untrusted client cannot see which product it
             // talks to.
-            if (!(e.failure() instanceof Failure.NotTrusted) || knowsTokenField()) {
+            if (!e.isUnauthenticated() || knowsTokenField()) {
                 throw e;
             }
             addSelf(Map.of("type", CLIENT, "password", token));

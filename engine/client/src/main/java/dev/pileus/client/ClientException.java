@@ -1,6 +1,7 @@
 package dev.pileus.client;
 
 import dev.pileus.client.route.SshProblem;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /// Thrown when a request fails. Branch on [#failure()]; the message is one English sentence with
@@ -57,6 +58,23 @@ public final class ClientException extends RuntimeException {
         return isRefusal(BAD_REQUEST);
     }
 
+    /// Returns whether the server is standalone, and so refuses to list members and groups
+    /// (contract 9.1).
+    public boolean isNotClustered() {
+        return failure instanceof Failure.Refused(_, var text)
+                && text.toLowerCase(Locale.ROOT).contains("not clustered");
+    }
+
+    /// Returns whether no connection was made, directly or over ssh.
+    public boolean isUnreachable() {
+        return failure instanceof Failure.Unreachable || failure instanceof Failure.SshFailed;
+    }
+
+    /// Returns whether the client's certificate, secret or login is not accepted.
+    public boolean isUnauthenticated() {
+        return failure instanceof Failure.NotTrusted || failure instanceof Failure.LoginFailed;
+    }
+
     /// Returns whether the request may have taken effect, or still may, without confirmation: after
     /// a timeout, a lost connection or an interrupt.
     public boolean isOutcomeUnknown() {
@@ -70,6 +88,7 @@ public final class ClientException extends RuntimeException {
         return switch (failure) {
             case Failure.Unreachable(_, var detail) when SshProblem.in(detail).isPresent() ->
                     "no connection (" + detail + ")";
+            case Failure.SshFailed(var problem) -> "no connection (" + problem + ")";
             case Failure.Unreachable(var reason, var detail) ->
                     switch (reason) {
                         case HOST_UNKNOWN -> "unknown host (" + detail + ")";
@@ -84,9 +103,11 @@ public final class ClientException extends RuntimeException {
             case Failure.NotAServer(var detail) -> "not an Incus or LXD server (" + detail + ")";
             case Failure.UntrustedServer u -> "unexpected server certificate";
             case Failure.NotTrusted(var text) -> text;
+            case Failure.LoginFailed login -> login.text();
             case Failure.Refused(var status, var text) -> text + " (" + status + ")";
             case Failure.OperationFailed(var text) -> text;
             case Failure.Unreadable(var detail) -> "unreadable answer (" + detail + ")";
+            case Failure.TooLarge large -> "unreadable answer (" + large.detail() + ")";
             case Failure.Interrupted i -> "interrupted";
         };
     }

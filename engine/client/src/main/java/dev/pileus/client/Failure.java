@@ -1,5 +1,7 @@
 package dev.pileus.client;
 
+import dev.pileus.client.login.LoginProblem;
+import dev.pileus.client.route.SshProblem;
 import dev.pileus.trust.Fingerprint;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
@@ -22,6 +24,9 @@ public sealed interface Failure {
         }
     }
 
+    /// ssh has made no connection to the server, so the request was not sent.
+    record SshFailed(SshProblem problem) implements Failure {}
+
     /// Connected, but the response timed out: a hung daemon, a frozen host or a dead link.
     record NoAnswer() implements Failure {}
 
@@ -42,6 +47,16 @@ public sealed interface Failure {
     /// answer as to a missing right instead, which is [Refused] with 403.
     record NotTrusted(String text) implements Failure {}
 
+    /// The request has no usable login of single sign-on, which says nothing about the server.
+    ///
+    /// @param detail may be empty
+    record LoginFailed(LoginProblem problem, String detail) implements Failure {
+        /// Returns the problem and its detail as an English sentence.
+        public String text() {
+            return problem.describe(detail);
+        }
+    }
+
     /// The server returned an error response.
     ///
     /// @param status HTTP status, e.g. 404, 409, 412 (ETag mismatch), 503 (no quorum, starting)
@@ -54,8 +69,21 @@ public sealed interface Failure {
     /// @param text the operation's error message
     record OperationFailed(String text) implements Failure {}
 
-    /// The response came from an Incus or LXD server, but cannot be deserialized or is too large.
+    /// The response came from an Incus or LXD server, but cannot be deserialized.
     record Unreadable(String detail) implements Failure {}
+
+    /// The response exceeds a limit of this client.
+    record TooLarge(int limit, Unit unit) implements Failure {
+        public enum Unit {
+            MEBIBYTES,
+            ELEMENTS
+        }
+
+        /// Names the limit in English.
+        public String detail() {
+            return "larger than " + limit + (unit == Unit.MEBIBYTES ? " MiB" : " elements");
+        }
+    }
 
     /// The calling thread was interrupted (its interrupt flag is set again), or the client was
     /// closed meanwhile. Whether a change was made is unknown.

@@ -1,5 +1,7 @@
 package dev.pileus.client;
 
+import dev.pileus.api.LimitedParser;
+import dev.pileus.base.LimitedInput;
 import dev.pileus.client.Failure.Unreachable;
 import dev.pileus.client.Failure.Unreachable.Reason;
 import dev.pileus.client.login.OidcException;
@@ -20,6 +22,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
+import tools.jackson.core.JacksonException;
 
 /// Maps network exceptions to a [Failure].
 final class Faults {
@@ -33,7 +36,7 @@ final class Faults {
     static Failure explain(IOException fault, Endpoint endpoint, CallProgress progress) {
         var login = cause(fault, OidcException.class);
         if (login.isPresent()) {
-            return new Failure.NotTrusted(login.get().getMessage());
+            return ofLogin(login.get());
         }
         var refusal = cause(fault, UntrustedCertificateException.class);
         if (refusal.isPresent()) {
@@ -62,8 +65,7 @@ final class Faults {
         return new Failure.ConnectionLost(text(fault));
     }
 
-    /// Explains why no connection was made over ssh. Only a refusal that the ssh host has reported
-    /// counts as one.
+    /// Explains why no connection was made over ssh.
     static Failure overSsh(IOException fault, SshHost host) {
         var problem =
                 cause(fault, SshException.class)
@@ -73,6 +75,21 @@ final class Faults {
         return new Unreachable(
                 problem.kind() == SshProblem.Kind.TARGET_REFUSES ? Reason.REFUSED : Reason.NETWORK,
                 problem.toString());
+    }
+
+    static Failure ofLogin(OidcException fault) {
+        return new Failure.LoginFailed(fault.problem(), fault.detail());
+    }
+
+    static Failure tooLarge(LimitedInput.LimitException fault) {
+        return new Failure.TooLarge((int) (fault.limit() >> 20), Failure.TooLarge.Unit.MEBIBYTES);
+    }
+
+    /// Explains why the JSON of a response could not be deserialized.
+    static Failure ofJson(JacksonException fault) {
+        return fault instanceof LimitedParser.LimitException tooMany
+                ? new Failure.TooLarge(tooMany.limit(), Failure.TooLarge.Unit.ELEMENTS)
+                : new Failure.Unreadable(fault.getOriginalMessage());
     }
 
     private static Failure unreachable(IOException fault, Endpoint endpoint) {

@@ -218,7 +218,7 @@ final class HttpClients implements AutoCloseable {
         } catch (IOException e) {
             var failure =
                     e instanceof OidcException unusable
-                            ? new Failure.NotTrusted(unusable.getMessage())
+                            ? Faults.ofLogin(unusable)
                             : new Failure.Interrupted();
             throw new ClientException(failure, endpoint, request.toString(), e);
         }

@@ -90,6 +90,7 @@ public final class OperationCalls {
             return switch (e.failure()) {
                 case Failure.Refused(int status, String text) -> afterError(operation, text, e);
                 case Failure.NotTrusted(String text) -> afterError(operation, text, e);
+                case Failure.LoginFailed login -> afterError(operation, login.text(), e);
                 default -> throw e;
             };
         }

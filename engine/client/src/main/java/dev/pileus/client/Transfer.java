@@ -236,8 +236,7 @@ final class Transfer {
         try (var response = get()) {
             return new LimitedInput(response.body().byteStream(), limit).readAllBytes();
         } catch (LimitedInput.LimitException e) {
-            throw new ClientException(
-                    new Failure.Unreadable(Faults.text(e)), endpoint, request.toString(), e);
+            throw new ClientException(Faults.tooLarge(e), endpoint, request.toString(), e);
         } catch (IOException e) {
             throw lost(e);
         }

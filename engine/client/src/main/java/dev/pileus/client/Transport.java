@@ -62,15 +62,15 @@ final class Transport {
     /// Returns whether a failure is specific to the endpoint, so that another member may succeed.
     private static boolean allowsFailover(Failure failure) {
         return switch (failure) {
-            case Failure.Unreachable u -> true;
+            case Failure.Unreachable _, Failure.SshFailed _ -> true;
             case Failure.NoAnswer n -> true;
             case Failure.ConnectionLost c -> true;
             case Failure.NotAServer n -> true;
             case Failure.UntrustedServer u -> true;
             case Failure.Refused refused -> refused.status() == HTTP_UNAVAILABLE;
             case Failure.OperationFailed o -> false;
-            case Failure.NotTrusted n -> false;
-            case Failure.Unreadable u -> false;
+            case Failure.NotTrusted _, Failure.LoginFailed _ -> false;
+            case Failure.Unreadable _, Failure.TooLarge _ -> false;
             case Failure.Interrupted i -> false;
         };
     }
@@ -93,6 +93,7 @@ final class Transport {
                     SshProblem.in(detail).filter(ssh -> !ssh.kind().isOfTarget()).isPresent()
                             ? 6
                             : 5;
+            case Failure.SshFailed(var problem) -> problem.kind().isOfTarget() ? 5 : 6;
             default -> 0;
         };
     }

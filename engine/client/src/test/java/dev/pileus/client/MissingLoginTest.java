@@ -33,7 +33,7 @@ class MissingLoginTest {
                             InstantSource.system()));
             assertThatThrownBy(() -> client.server().metrics("", "default"))
                     .extracting("failure")
-                    .isInstanceOf(Failure.NotTrusted.class);
+                    .isInstanceOf(Failure.LoginFailed.class);
         }
     }
 }

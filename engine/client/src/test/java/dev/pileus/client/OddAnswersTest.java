@@ -127,7 +127,7 @@ class OddAnswersTest {
     @Test
     void refusesAnEndlessAnswer() {
         server.answers(new MockResponse.Builder().body(new EndlessList()).build());
-        var failure = Failures.of(Failure.Unreadable.class, () -> client.members().list());
+        var failure = Failures.of(Failure.TooLarge.class, () -> client.members().list());
         assertThat(failure.detail()).contains("64 MiB");
     }
 
@@ -144,7 +144,7 @@ class OddAnswersTest {
     @Test
     void refusesAnEndlessListOfInstances() {
         server.answers(new MockResponse.Builder().body(new EndlessList()).build());
-        var failure = Failures.of(Failure.Unreadable.class, () -> client.instances().urls());
+        var failure = Failures.of(Failure.TooLarge.class, () -> client.instances().urls());
         assertThat(failure.detail()).contains("256 MiB");
     }
 
@@ -159,21 +159,21 @@ class OddAnswersTest {
             })
     void refusesTooManyTinyElementsAtAnyDepth(String start, String element, String end) {
         server.answersSync(start + (element + ",").repeat(500_000) + element + end);
-        var failure = Failures.of(Failure.Unreadable.class, () -> client.instances().list());
+        var failure = Failures.of(Failure.TooLarge.class, () -> client.instances().list());
         assertThat(failure.detail()).isEqualTo("larger than 500000 elements");
     }
 
     @Test
     void refusesTooManyElementsInABufferedAnswer() {
         server.answersSync("[" + "null,".repeat(500_000) + "{}]");
-        var failure = Failures.of(Failure.Unreadable.class, () -> client.members().list());
+        var failure = Failures.of(Failure.TooLarge.class, () -> client.members().list());
         assertThat(failure.detail()).isEqualTo("larger than 500000 elements");
     }
 
     @Test
     void refusesAnEndlessText() {
         server.answers(new MockResponse.Builder().body(new EndlessList()).build());
-        var failure = Failures.of(Failure.Unreadable.class, () -> client.server().metrics("", ""));
+        var failure = Failures.of(Failure.TooLarge.class, () -> client.server().metrics("", ""));
         assertThat(failure.detail()).contains("64 MiB");
     }
 

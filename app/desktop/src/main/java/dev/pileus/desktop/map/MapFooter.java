@@ -3,7 +3,7 @@ package dev.pileus.desktop.map;
 import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.UnreadPart.Part;
-import dev.pileus.model.text.LoginTexts;
+import dev.pileus.model.cluster.live.LinkTexts;
 import dev.pileus.model.text.Messages;
 import java.util.List;
 import javafx.beans.property.BooleanProperty;
@@ -91,7 +91,7 @@ final class MapFooter extends HBox {
         }
         return image.unread().stream()
                 .filter(one -> one.part() == Part.INSTANCES)
-                .map(one -> messages.text(LoginTexts.orVerbatim(one.reason())))
+                .map(unread -> messages.text(LinkTexts.message(unread.trouble())))
                 .map(reason -> messages.text("map.instances.outdated", reason))
                 .findFirst()
                 .orElse("");

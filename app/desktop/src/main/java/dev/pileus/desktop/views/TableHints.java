@@ -85,7 +85,7 @@ final class TableHints {
 
     private Optional<String> trouble(ClusterImage image) {
         return table.doubt(image)
-                .map(doubt -> doubt instanceof Doubt.Unread(var unread) ? unread.reason() : null)
+                .map(doubt -> doubt instanceof Doubt.Unread(var unread) ? unread.trouble() : null)
                 .map(LinkTexts::ofRequest)
                 .map(messages::text);
     }

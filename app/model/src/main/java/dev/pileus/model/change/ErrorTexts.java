@@ -8,7 +8,6 @@ import dev.pileus.model.text.OversizeTexts;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.InvalidPathException;
 import java.util.Objects;
-import java.util.Optional;
 
 /// Describes exceptions to the user: the reason first, then the request that failed.
 public final class ErrorTexts {
@@ -37,11 +36,10 @@ public final class ErrorTexts {
 
     /// Describes an exception like [#plain], but localises a problem with the login.
     public static Phrase details(Throwable failure) {
-        var login =
-                failure instanceof ClientException failed
-                        ? LoginTexts.of(failed.reason())
-                        : Optional.<Phrase>empty();
-        return login.orElseGet(() -> Phrase.verbatim(plain(failure)));
+        return failure instanceof ClientException failed
+                        && failed.failure() instanceof Failure.LoginFailed login
+                ? LoginTexts.of(login)
+                : Phrase.verbatim(plain(failure));
     }
 
     private static String message(Throwable failure) {
@@ -62,9 +60,11 @@ public final class ErrorTexts {
         return switch (failed.failure()) {
             case Failure.NoAnswer _ -> Phrase.of("plan.result.noAnswer");
             case Failure.ConnectionLost(var detail) -> Phrase.of("plan.error.lost", detail);
-            case Failure.Unreachable _ -> Phrase.of("plan.error.unreachable", failed.reason());
-            case Failure.NotTrusted(var words) -> LoginTexts.orVerbatim(words);
-            default -> OversizeTexts.of(failed.reason()).orElse(Phrase.verbatim(failed.reason()));
+            case Failure.Unreachable _, Failure.SshFailed _ ->
+                    Phrase.of("plan.error.unreachable", failed.reason());
+            case Failure.LoginFailed login -> LoginTexts.of(login);
+            case Failure.TooLarge large -> OversizeTexts.of(large);
+            default -> Phrase.verbatim(failed.reason());
         };
     }
 

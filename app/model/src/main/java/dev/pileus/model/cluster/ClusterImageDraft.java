@@ -136,11 +136,11 @@ public final class ClusterImageDraft {
         unread = unread.stream().filter(each -> each.part() != part).toList();
     }
 
-    public void unread(Part part, String reason) {
+    public void unread(Part part, Trouble trouble) {
         attempted(part);
         var others = unread.stream().filter(each -> each.part() != part);
         unread =
-                Stream.concat(others, Stream.of(new UnreadPart(part, reason)))
+                Stream.concat(others, Stream.of(new UnreadPart(part, trouble)))
                         .sorted(Comparator.comparing(UnreadPart::part))
                         .toList();
     }

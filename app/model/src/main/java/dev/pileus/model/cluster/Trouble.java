@@ -2,6 +2,7 @@ package dev.pileus.model.cluster;
 
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
+import dev.pileus.client.route.SshProblem;
 import dev.pileus.trust.Fingerprint;
 import java.net.HttpURLConnection;
 import java.security.cert.X509Certificate;
@@ -12,6 +13,22 @@ import java.util.Optional;
 /// `words` is the original message of the server or the system, shown as details.
 public sealed interface Trouble {
     String words();
+
+    /// Returns whether the server denies access, or the console has no usable login.
+    default boolean isDenial() {
+        return this instanceof NotTrusted || this instanceof LoginFailed;
+    }
+
+    /// Returns whether the message itself says that the database has no leader. A timeout or a
+    /// failed transaction only suggests it.
+    default boolean namesMissingLeader() {
+        return namesMissingLeader(words());
+    }
+
+    /// Returns whether the message says that the server's own time limit has passed.
+    default boolean namesServerTimeout() {
+        return namesServerTimeout(words());
+    }
 
     /// No connection to any known address.
     record Unreachable(Cause cause, String words) implements Trouble {
@@ -37,11 +54,17 @@ public sealed interface Trouble {
         }
     }
 
+    /// ssh has made no connection, for a fault of its tunnel or of the daemon behind it.
+    record SshFailed(SshProblem problem, String words) implements Trouble {}
+
     /// Connected, but no complete answer: a hung or stopped daemon, a frozen host.
     record NoAnswer(String words) implements Trouble {}
 
     /// The endpoint is not an Incus or LXD server, or its response cannot be parsed.
     record NotAServer(String words) implements Trouble {}
+
+    /// The response exceeds a limit of the client.
+    record TooLarge(Failure.TooLarge failure, String words) implements Trouble {}
 
     /// A member answers, but its database has no leader: too few database members are alive.
     record NoLeader(String words) implements Trouble {}
@@ -55,6 +78,14 @@ public sealed interface Trouble {
 
     /// The server does not trust the client certificate, or denies access to the resource.
     record NotTrusted(String words) implements Trouble {}
+
+    /// The console has no usable login, which is no evidence against a member.
+    record LoginFailed(Failure.LoginFailed failure) implements Trouble {
+        @Override
+        public String words() {
+            return failure.text();
+        }
+    }
 
     /// The server responded with any other error status.
     record Refused(int status, String words) implements Trouble {}
@@ -75,16 +106,21 @@ public sealed interface Trouble {
     static Trouble of(ClientException failed) {
         var words = failed.reason() + " · " + failed.request() + " · " + failed.endpoint();
         return switch (failed.failure()) {
+            case Failure.Unreachable(_, var detail) when SshProblem.in(detail).isPresent() ->
+                    new SshFailed(SshProblem.in(detail).orElseThrow(), words);
             case Failure.Unreachable(var reason, var detail) ->
                     new Unreachable(Unreachable.Cause.of(reason), words);
+            case Failure.SshFailed(var problem) -> new SshFailed(problem, words);
             case Failure.NoAnswer silent -> new NoAnswer(words);
             case Failure.ConnectionLost lost -> new NoAnswer(words);
             case Failure.Interrupted interrupted -> new NoAnswer(words);
             case Failure.NotAServer other -> new NotAServer(words);
             case Failure.Unreadable other -> new NotAServer(words);
+            case Failure.TooLarge large -> new TooLarge(large, words);
             case Failure.UntrustedServer(var presented, var pinned) ->
                     new UnknownCertificate(words, pinned, presented);
             case Failure.NotTrusted(var text) -> new NotTrusted(text);
+            case Failure.LoginFailed login -> new LoginFailed(login);
             case Failure.Refused(var status, var text) -> refused(status, text);
             case Failure.OperationFailed(var text) ->
                     refused(HttpURLConnection.HTTP_INTERNAL_ERROR, text);
@@ -94,13 +130,21 @@ public sealed interface Trouble {
     /// Matches the error messages of servers without a database leader; some requests answer 500,
     /// others 503 (contract 12.4).
     private static boolean isNoLeaderMessage(String words) {
+        return namesMissingLeader(words)
+                || namesServerTimeout(words)
+                || words.toLowerCase(Locale.ROOT).contains("failed to begin transaction");
+    }
+
+    private static boolean namesMissingLeader(String words) {
         var lower = words.toLowerCase(Locale.ROOT);
         return lower.contains("raft cluster is unavailable")
-                || lower.contains("context deadline exceeded")
                 || lower.contains("leader server found")
                 || lower.contains("failed to get leader address")
-                || lower.contains("lost leadership")
-                || lower.contains("failed to begin transaction");
+                || lower.contains("lost leadership");
+    }
+
+    private static boolean namesServerTimeout(String words) {
+        return words.toLowerCase(Locale.ROOT).contains("context deadline exceeded");
     }
 
     /// Thrown when a `ClusterSource` cannot read.

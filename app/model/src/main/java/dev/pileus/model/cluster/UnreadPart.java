@@ -1,9 +1,12 @@
 package dev.pileus.model.cluster;
 
 /// A part of the cluster image that could not be read.
-///
-/// @param reason the error message of the server or the system
-public record UnreadPart(Part part, String reason) {
+public record UnreadPart(Part part, Trouble trouble) {
+    /// Returns the error message of the server or the system.
+    public String reason() {
+        return trouble.words();
+    }
+
     /// The parts of the cluster image. Each is read independently, so that one failure does not
     /// affect the others.
     public enum Part {

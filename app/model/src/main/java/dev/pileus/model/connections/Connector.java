@@ -259,6 +259,9 @@ public final class Connector {
                     case Trouble.NotTrusted(var words) -> {
                         return new Opening.SecretRefused(connection, words);
                     }
+                    case Trouble.LoginFailed login -> {
+                        return new Opening.SecretRefused(connection, login.words());
+                    }
                     // Still tries to connect although the server refused to add the client
                     // certificate: it may be trusted already, which Incus reports with 400, and LXD
                     // with 409 or 403.

@@ -92,8 +92,7 @@ public final class Logins {
     }
 
     private static boolean reports(Trouble trouble, LoginProblem problem) {
-        return trouble instanceof Trouble.NotTrusted(var words)
-                && LoginProblem.in(words).equals(Optional.of(problem));
+        return trouble instanceof Trouble.LoginFailed(var failure) && failure.problem() == problem;
     }
 
     /// Returns what prevents a login, such as an unconfirmed certificate; empty if the server
@@ -216,8 +215,10 @@ public final class Logins {
     }
 
     private static LoginException explained(Exception failed) {
-        var words = String.valueOf(failed.getMessage());
-        return new LoginException(LoginTexts.orVerbatim(words));
+        return new LoginException(
+                failed instanceof OidcException unusable
+                        ? LoginTexts.of(unusable.problem(), unusable.detail())
+                        : Phrase.verbatim(String.valueOf(failed.getMessage())));
     }
 
     /// A login that waits for the user's confirmation in a browser.

@@ -8,7 +8,6 @@ import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.Fingerprint;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -80,52 +79,37 @@ public final class OpeningTexts {
     /// Explains in plain words why a server cannot be read. Omits the request and the original
     /// error message, unless that message is the only known reason.
     public String briefly(String server, Trouble trouble) {
-        return overSsh(server, trouble).orElseGet(() -> summary(server, trouble));
-    }
-
-    private String summary(String server, Trouble trouble) {
         return switch (trouble) {
             case Trouble.Unreachable(var cause, var _) ->
                     messages.text("opening.brief." + cause.name().toLowerCase(Locale.ROOT), server);
             case Trouble.NoAnswer _ -> messages.text("opening.brief.noAnswer", server);
-            case Trouble.NotAServer _ -> messages.text("opening.brief.notAServer", server);
+            case Trouble.NotAServer _, Trouble.TooLarge _ ->
+                    messages.text("opening.brief.notAServer", server);
             case Trouble.NoLeader _ -> messages.text("opening.brief.noLeader", server);
             case Trouble.UnknownCertificate _ -> messages.text("opening.brief.certificate", server);
-            case Trouble.NotTrusted(var words) ->
-                    messages.text(
-                            LoginTexts.of(words)
-                                    .orElse(Phrase.of("opening.brief.forbidden", server)));
-            case Trouble.Refused _ -> of(server, trouble);
+            case Trouble.NotTrusted _ -> messages.text("opening.brief.forbidden", server);
+            case Trouble.SshFailed _, Trouble.LoginFailed _, Trouble.Refused _ ->
+                    of(server, trouble);
         };
     }
 
     /// Explains why a server cannot be read, including the original error message.
     public String of(String server, Trouble trouble) {
-        return overSsh(server, trouble).orElseGet(() -> details(server, trouble));
-    }
-
-    private Optional<String> overSsh(String server, Trouble trouble) {
-        return Troubles.ofSsh(trouble)
-                .map(problem -> messages.text(Troubles.text(problem, server)));
-    }
-
-    private String details(String server, Trouble trouble) {
         return switch (trouble) {
             case Trouble.Unreachable(var cause, var words) ->
                     messages.text(
                             "opening.unreachable." + cause.name().toLowerCase(Locale.ROOT),
                             server,
                             words);
+            case Trouble.SshFailed(var problem, _) -> messages.text(Troubles.text(problem, server));
             case Trouble.NoAnswer(var words) -> messages.text("opening.noAnswer", server, words);
-            case Trouble.NotAServer(var words) ->
-                    messages.text("opening.notAServer", server, words);
+            case Trouble.NotAServer _, Trouble.TooLarge _ ->
+                    messages.text("opening.notAServer", server, trouble.words());
             case Trouble.NoLeader(var words) -> messages.text("opening.noLeader", server, words);
             case Trouble.UnknownCertificate(var words, var _, var _) ->
                     messages.text("opening.certificate", server, words);
-            case Trouble.NotTrusted(var words) ->
-                    messages.text(
-                            LoginTexts.of(words)
-                                    .orElse(Phrase.of("opening.forbidden", server, words)));
+            case Trouble.NotTrusted(var words) -> messages.text("opening.forbidden", server, words);
+            case Trouble.LoginFailed(var failure) -> messages.text(LoginTexts.of(failure));
             case Trouble.Refused(var status, var words) ->
                     messages.text("opening.refused", server, Integer.toString(status), words);
         };

@@ -12,8 +12,8 @@ public final class Troubles {
 
     /// Returns what ssh has reported, about its tunnel or about the daemon behind it.
     public static Optional<SshProblem> ofSsh(Trouble trouble) {
-        return trouble instanceof Trouble.Unreachable
-                ? SshProblem.in(trouble.words())
+        return trouble instanceof Trouble.SshFailed(var problem, _)
+                ? Optional.of(problem)
                 : Optional.empty();
     }
 
@@ -35,10 +35,10 @@ public final class Troubles {
     /// Returns whether a lost database could be the cause. A broken tunnel is no sign of that.
     public static boolean mayNeedRepair(Trouble trouble) {
         return switch (trouble) {
-            case Trouble.NoLeader _, Trouble.NoAnswer _ -> true;
+            case Trouble.NoLeader _, Trouble.NoAnswer _, Trouble.Unreachable _ -> true;
             // A daemon answers 503 until it has opened the database, and 500 if that fails later.
             case Trouble.Refused(var status, _) -> status == 500 || status == 503;
-            case Trouble.Unreachable _ -> ofTunnel(trouble).isEmpty();
+            case Trouble.SshFailed(var problem, _) -> problem.kind().isOfTarget();
             default -> false;
         };
     }

@@ -14,13 +14,13 @@ import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.Trouble.TroubleException;
 import dev.pileus.model.cluster.live.ClientSource;
+import dev.pileus.model.cluster.live.LinkTexts;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.resources.stored.StoredObjects;
-import dev.pileus.model.text.LoginTexts;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -180,7 +180,7 @@ public record ImageImport(
         try {
             return new ClientSource(cluster.api()).images();
         } catch (TroubleException failure) {
-            throw new FailedException(LoginTexts.orVerbatim(failure.trouble().words()));
+            throw new FailedException(LinkTexts.message(failure.trouble()));
         }
     }
 

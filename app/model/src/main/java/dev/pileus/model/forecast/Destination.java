@@ -2,6 +2,7 @@ package dev.pileus.model.forecast;
 
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.Trouble;
 import java.util.List;
 
 /// Where an instance is after the evacuation.
@@ -110,7 +111,7 @@ public sealed interface Destination {
         record UnknownMember(String member) implements Obstacle {}
 
         /// The console has no connection.
-        record Disconnected(String reason) implements Obstacle {}
+        record Disconnected(Trouble trouble) implements Obstacle {}
 
         /// The member is offline, but has to execute the request itself.
         record MemberOffline(String member) implements Obstacle {}

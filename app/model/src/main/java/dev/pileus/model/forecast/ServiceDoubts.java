@@ -1,6 +1,7 @@
 package dev.pileus.model.forecast;
 
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.hosts.services.HostService;
@@ -58,6 +59,7 @@ public final class ServiceDoubts {
     }
 
     private static Doubt doubt(HostService service) {
-        return new Doubt.Unread(new UnreadPart(service.part(), "No consent from " + service.id()));
+        var trouble = new Trouble.NoAnswer("No consent from " + service.id());
+        return new Doubt.Unread(new UnreadPart(service.part(), trouble));
     }
 }

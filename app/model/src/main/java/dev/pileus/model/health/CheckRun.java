@@ -68,8 +68,7 @@ final class CheckRun {
     /// given parts of its state are current; otherwise records why the check cannot run.
     boolean has(Part... parts) {
         if (image.link() instanceof Link.Interrupted(var trouble, var since)) {
-            return couldNotCheck(
-                    Phrase.of("health.gap.link", since, LinkTexts.cause(trouble.words())));
+            return couldNotCheck(Phrase.of("health.gap.link", since, LinkTexts.cause(trouble)));
         }
         var doubts =
                 Stream.concat(Stream.of(Part.SERVER, Part.MEMBERS), Stream.of(parts))

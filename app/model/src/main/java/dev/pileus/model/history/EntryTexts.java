@@ -1,7 +1,6 @@
 package dev.pileus.model.history;
 
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.cluster.live.LinkTexts;
 import dev.pileus.model.history.HistorySubject.Kind;
 import dev.pileus.model.history.RecordedEntry.FailedOperation;
 import dev.pileus.model.history.RecordedEntry.Gap;
@@ -11,7 +10,6 @@ import dev.pileus.model.history.RecordedEntry.Observed;
 import dev.pileus.model.history.RecordedEntry.Reported;
 import dev.pileus.model.history.RecordedEntry.StatusChange;
 import dev.pileus.model.history.RecordedEntry.ValueChange;
-import dev.pileus.model.text.LoginTexts;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -77,8 +75,7 @@ public final class EntryTexts {
     /// Returns all that an entry holds beyond its title, one line per change.
     public static List<Phrase> lines(RecordedEntry entry) {
         var lines = new ArrayList<>(parts(entry));
-        if (entry.content() instanceof LinkLoss(var error)
-                && !LinkTexts.cause(error).equals(LoginTexts.orVerbatim(error))) {
+        if (entry.content() instanceof LinkLoss(var error) && !StoredErrors.isToldInFull(error)) {
             lines.add(Phrase.verbatim(error));
         }
         if (entry.content() instanceof Gap gap) {
@@ -172,11 +169,9 @@ public final class EntryTexts {
             case Gap gap -> net(gap);
             case FailedOperation(var _, var _, var error) when error.isEmpty() ->
                     List.of(Phrase.of("history.withheld"));
-            case LinkLoss(var error) when !error.isEmpty() -> List.of(LinkTexts.cause(error));
+            case LinkLoss(var error) when !error.isEmpty() -> List.of(StoredErrors.cause(error));
             case StatusChange _, FailedOperation _, LinkLoss _ ->
-                    message(entry).isEmpty()
-                            ? List.of()
-                            : List.of(LoginTexts.orVerbatim(message(entry)));
+                    message(entry).isEmpty() ? List.of() : List.of(Phrase.verbatim(message(entry)));
         };
     }
 

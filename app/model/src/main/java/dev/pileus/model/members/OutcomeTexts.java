@@ -174,7 +174,10 @@ public final class OutcomeTexts {
         return switch (failure) {
             case Failure.Refused(var _, var text) -> Phrase.verbatim(text);
             case Failure.OperationFailed(var text) -> Phrase.verbatim(text);
-            case Failure.NotTrusted(var text) -> LoginTexts.orVerbatim(text);
+            case Failure.NotTrusted(var text) -> Phrase.verbatim(text);
+            case Failure.LoginFailed login -> LoginTexts.of(login);
+            case Failure.SshFailed(var problem) -> Phrase.verbatim(problem.toString());
+            case Failure.TooLarge large -> Phrase.verbatim(large.detail());
             case Failure.Unreachable(var _, var detail) -> Phrase.verbatim(detail);
             case Failure.ConnectionLost(var detail) -> Phrase.verbatim(detail);
             case Failure.NotAServer(var detail) -> Phrase.verbatim(detail);

@@ -4,7 +4,6 @@ import dev.pileus.api.MemberStatus;
 import dev.pileus.base.Retry;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Endpoint;
-import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
@@ -121,7 +120,7 @@ final class RepairSteps {
                 return server.members().list().stream()
                         .anyMatch(one -> one.isLeader() && one.condition() == MemberStatus.ONLINE);
             } catch (ClientException notYet) {
-                return notYet.failure() instanceof Failure.Unreachable
+                return notYet.isUnreachable()
                         && member.filter(one -> succeeds(one, one.commands().ready())).isPresent();
             }
         }
@@ -143,7 +142,7 @@ final class RepairSteps {
             server.members().list();
             return false;
         } catch (ClientException failed) {
-            return failed.failure() instanceof Failure.Unreachable;
+            return failed.isUnreachable();
         }
     }
 }

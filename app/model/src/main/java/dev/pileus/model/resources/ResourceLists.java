@@ -86,9 +86,7 @@ public record ResourceLists(Map<CollectionKind<?, ?, ?>, Listed> lists) {
             } catch (ClientException failure) {
                 return new Listed(
                         last,
-                        Optional.of(
-                                new Doubt.Unread(
-                                        new UnreadPart(part, Trouble.of(failure).words()))));
+                        Optional.of(new Doubt.Unread(new UnreadPart(part, Trouble.of(failure)))));
             }
         }
     }

@@ -1,10 +1,10 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.model.cluster.Link;
+import dev.pileus.model.cluster.live.LinkTexts;
 import dev.pileus.model.forecast.status.DoubtTexts;
 import dev.pileus.model.rolling.Hold.Choice;
 import dev.pileus.model.rolling.MemberRun.Step;
-import dev.pileus.model.text.LoginTexts;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -37,7 +37,7 @@ final class Gates {
         if (!readable) {
             var why =
                     survey.image().link() instanceof Link.Interrupted interrupted
-                            ? LoginTexts.orVerbatim(interrupted.reason())
+                            ? LinkTexts.message(interrupted.trouble())
                             : DoubtTexts.of(doubts);
             add(Gate.unknown(Gate.Kind.CLUSTER, Phrase.of("rollingrun.gate.unreadable", why)));
         }

@@ -1,24 +1,21 @@
 package dev.pileus.model.text;
 
+import dev.pileus.client.Failure;
 import dev.pileus.client.login.LoginProblem;
-import java.util.Optional;
 
 /// Localises the problems of single sign-on.
 public final class LoginTexts {
     private LoginTexts() {}
 
-    /// Returns the text for an error message; empty unless the message concerns a login.
-    public static Optional<Phrase> of(String words) {
-        return LoginProblem.in(words)
-                .map(problem -> {
-                    var detail = problem.detail(words);
-                    return Phrase.of(key(problem), detail.isEmpty() ? "" : " (" + detail + ")");
-                });
+    public static Phrase of(Failure.LoginFailed failure) {
+        return of(failure.problem(), failure.detail());
     }
 
-    /// Returns an error message, localised if it concerns a login.
-    public static Phrase orVerbatim(String words) {
-        return of(words).orElseGet(() -> Phrase.verbatim(words));
+    /// Returns the text for a problem.
+    ///
+    /// @param detail may be empty
+    public static Phrase of(LoginProblem problem, String detail) {
+        return Phrase.of(key(problem), detail.isEmpty() ? "" : " (" + detail + ")");
     }
 
     private static String key(LoginProblem problem) {

@@ -13,7 +13,7 @@ class ObservationsTest {
     @Test
     void surviveAChangeOfTheImage() {
         var draft = new ClusterImageDraft(image);
-        draft.unread(Part.POOLS, "down");
+        draft.unread(Part.POOLS, new Trouble.NoAnswer("down"));
         assertThat(Observations.of(draft.image()).get(Seen.class)).contains(new Seen(1));
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.pileus.client.remotes.FoundRemotes;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.cluster.Link;
+import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.live.FreshImage;
 import dev.pileus.model.forecast.Destination.Obstacle;
 import dev.pileus.model.forecast.Doubt;
@@ -181,7 +182,7 @@ class LoginsTest {
             assertThat(
                             List.of(
                                     CautionTexts.obstacle(
-                                            new Obstacle.Disconnected(failure.reason())),
+                                            new Obstacle.Disconnected(Trouble.of(failure))),
                                     ErrorTexts.details(failure)))
                     .allSatisfy(text ->
                             assertThat(japanese.text(text))

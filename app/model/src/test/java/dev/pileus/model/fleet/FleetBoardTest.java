@@ -115,11 +115,7 @@ class FleetBoardTest {
     void repeatsARefusedSshLoginOnlyOnRequest() {
         board.takeDue();
         var denied = new SshProblem(SshProblem.Kind.LOGIN_DENIED, SshHost.parse("gate"), "denied");
-        board.record(
-                failed(
-                        tokyo,
-                        new Trouble.Unreachable(
-                                Trouble.Unreachable.Cause.NETWORK, denied.toString())));
+        board.record(failed(tokyo, new Trouble.SshFailed(denied, denied.toString())));
         now = now.plus(Duration.ofDays(1));
         assertThat(board.takeDue()).isEmpty();
 

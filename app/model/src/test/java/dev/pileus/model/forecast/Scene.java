@@ -207,7 +207,7 @@ public final class Scene {
     }
 
     public Scene unread(UnreadPart.Part part, String reason) {
-        unread.add(new UnreadPart(part, reason));
+        unread.add(new UnreadPart(part, Trouble.refused(500, reason)));
         return this;
     }
 

@@ -248,7 +248,8 @@ class RecordedChangesTest {
         bench.close();
         bench.now = bench.now.plus(Duration.ofHours(2));
         bench.instances.clear();
-        bench.unread.add(new UnreadPart(UnreadPart.Part.INSTANCES, "timeout"));
+        bench.unread.add(
+                new UnreadPart(UnreadPart.Part.INSTANCES, Trouble.refused(500, "timeout")));
         bench.open();
         assertThat(bench.lines())
                 .containsExactly(

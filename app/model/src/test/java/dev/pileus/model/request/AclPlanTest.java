@@ -7,6 +7,7 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Observations;
+import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.cluster.ties.BridgeForwards;
 import dev.pileus.model.forecast.Doubt;
@@ -154,7 +155,9 @@ class AclPlanTest extends AclFixture {
 
     @Test
     void namesTheListThatCouldNotBeRead() {
-        var doubt = new Doubt.Unread(new UnreadPart(UnreadPart.Part.NETWORKS, "locked"));
+        var doubt =
+                new Doubt.Unread(
+                        new UnreadPart(UnreadPart.Part.NETWORKS, Trouble.refused(500, "locked")));
         var stale = new ResourceLists.Listed(recorded.acls(), Optional.of(doubt));
         var image =
                 Observations.add(

@@ -3,6 +3,7 @@ package dev.pileus.model.rolling;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.forecast.Caution;
 import dev.pileus.model.forecast.Doubt;
@@ -54,7 +55,8 @@ class CautionKeysTest {
         assertDoubt(new Doubt.Unprobed("m1"), "Unprobed[member=m1]");
         assertDoubt(new Doubt.Pending(UnreadPart.Part.POOLS), "Pending[part=POOLS]");
         assertDoubt(
-                new Doubt.Unread(new UnreadPart(UnreadPart.Part.POOLS, "timeout")),
+                new Doubt.Unread(
+                        new UnreadPart(UnreadPart.Part.POOLS, Trouble.refused(500, "timeout"))),
                 "Unread[part=UnreadPart[part=POOLS, reason=timeout]]");
         assertDoubt(new Doubt.InstanceStates(DB), "InstanceStates[instances=" + DB_KEY + "]");
         assertDoubt(new Doubt.CephUnasked(List.of("m1", "m2")), "CephUnasked[members=[m1, m2]]");

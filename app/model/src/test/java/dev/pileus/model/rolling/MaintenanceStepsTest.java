@@ -78,8 +78,7 @@ class MaintenanceStepsTest {
     @Test
     void doesNotFailAStepForALapseOfTheLogin() {
         cluster.restoreRefusal =
-                LoginTexts.of(LoginProblem.ENDED.because("").getMessage())
-                        .map(FakeConsole.ENGLISH::text);
+                Optional.of(LoginTexts.of(LoginProblem.ENDED, "")).map(FakeConsole.ENGLISH::text);
         console.until(_ -> cluster.done(Step.RESTORE).size() == 1);
         cluster.restoreRefusal = Optional.empty();
         console.finish();

@@ -3,6 +3,7 @@ package dev.pileus.model.rolling;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pileus.client.route.SshHost;
 import dev.pileus.client.route.SshProblem;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.forecast.Guest;
@@ -344,7 +345,12 @@ class RunMachineTest {
         var console = byHand("m4");
         console.paused();
 
-        cluster.tunnel = SshProblem.in("ssh gate: tunnel broken [Connection refused]");
+        cluster.tunnel =
+                Optional.of(
+                        new SshProblem(
+                                SshProblem.Kind.TUNNEL_BROKEN,
+                                SshHost.parse("gate"),
+                                "Connection refused"));
         console.until(run -> run.waiting().isPresent());
         assertThat(console.run().waiting().orElseThrow().gates())
                 .map(gate -> FakeConsole.ENGLISH.text(gate.text()))

@@ -24,7 +24,7 @@ class OversizeTextsTest {
             var failure =
                     catchThrowableOfType(ClientException.class, () -> client.instances().list());
 
-            var part = new UnreadPart(UnreadPart.Part.INSTANCES, Trouble.of(failure).words());
+            var part = new UnreadPart(UnreadPart.Part.INSTANCES, Trouble.of(failure));
             assertThat(english.text(DoubtTexts.of(new Doubt.Unread(part))))
                     .contains("instances could not be read", "more than 500,000 elements");
             assertThat(english.text(ErrorTexts.of(failure))).contains("answer is too large");

@@ -113,7 +113,7 @@ public final class DeviceFlow {
                 if (failed.problem() != LoginProblem.PROVIDER_UNAVAILABLE) {
                     throw failed;
                 }
-                outage = failed.problem().detail(failed.getMessage());
+                outage = failed.detail();
                 interval = interval.plus(STEP);
             }
         }

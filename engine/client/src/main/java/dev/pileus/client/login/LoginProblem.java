@@ -3,8 +3,7 @@ package dev.pileus.client.login;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The reason why a request has no usable login. It travels as the start of the text of a "not
-/// trusted" failure, which no reader takes as evidence against a member.
+/// The reason why a request has no usable login.
 public enum LoginProblem {
     /// There never was a login, or it has expired or was revoked. Only a new one helps.
     ENDED("Not logged in, or the login has ended"),
@@ -28,15 +27,17 @@ public enum LoginProblem {
         return Stream.of(values()).filter(problem -> words.contains(problem.text)).findFirst();
     }
 
-    /// Returns what an error text says beyond this problem; may be empty.
-    public String detail(String words) {
-        return words.replace(text + ": ", "").replace(text, "");
+    /// Returns an English sentence about this problem.
+    ///
+    /// @param detail may be empty
+    public String describe(String detail) {
+        return detail.isEmpty() ? text : text + ": " + detail;
     }
 
     /// Returns the exception that reports this problem.
     ///
     /// @param detail may be empty; must hold no token
     public OidcException because(String detail) {
-        return new OidcException(this, detail.isEmpty() ? text : text + ": " + detail);
+        return new OidcException(this, detail);
     }
 }

@@ -6,20 +6,20 @@ import java.io.IOException;
 public final class OidcException extends IOException {
     private static final long serialVersionUID = 1L;
     private final LoginProblem problem;
-    private final String words;
+    private final String detail;
 
-    OidcException(LoginProblem problem, String words) {
-        super(words);
+    OidcException(LoginProblem problem, String detail) {
+        super(problem.describe(detail));
         this.problem = problem;
-        this.words = words;
+        this.detail = detail;
     }
 
     public LoginProblem problem() {
         return problem;
     }
 
-    @Override
-    public String getMessage() {
-        return words;
+    /// Returns what is known beyond the problem; may be empty.
+    public String detail() {
+        return detail;
     }
 }

@@ -31,19 +31,19 @@ final class ConnectErrors {
 
     static WizardError of(Opening.Failed failed) {
         var server = ConnectionNames.addressOf(failed.connection());
-        var login = LoginTexts.of(failed.trouble().words());
-        if (login.isPresent()) {
-            return new WizardError(Phrase.of("connect.fail.login", server), "", login.get());
-        }
         var trouble = failed.trouble();
-        return Troubles.ofSsh(trouble)
-                .map(problem ->
-                        new WizardError(
-                                headline(problem, server),
-                                "",
-                                new Phrase.Told(messages ->
-                                        new OpeningTexts(messages).of(server, trouble))))
-                .orElseGet(() -> say(kind(trouble), server, trouble.words()));
+        return switch (trouble) {
+            case Trouble.LoginFailed(var failure) ->
+                    new WizardError(
+                            Phrase.of("connect.fail.login", server), "", LoginTexts.of(failure));
+            case Trouble.SshFailed(var problem, _) ->
+                    new WizardError(
+                            headline(problem, server),
+                            "",
+                            new Phrase.Told(
+                                    messages -> new OpeningTexts(messages).of(server, trouble)));
+            default -> say(kind(trouble), server, trouble.words());
+        };
     }
 
     private static Phrase headline(SshProblem problem, String server) {
@@ -153,11 +153,12 @@ final class ConnectErrors {
                         case NO_SOCKET -> "noSocket";
                         case SOCKET_FORBIDDEN -> "socketForbidden";
                     };
+            case Trouble.SshFailed _ -> "network";
             case Trouble.NoAnswer _ -> "noAnswer";
-            case Trouble.NotAServer _ -> "notAServer";
+            case Trouble.NotAServer _, Trouble.TooLarge _ -> "notAServer";
             case Trouble.NoLeader _ -> "noLeader";
             case Trouble.UnknownCertificate _ -> "certificate";
-            case Trouble.NotTrusted _ -> "notTrusted";
+            case Trouble.NotTrusted _, Trouble.LoginFailed _ -> "notTrusted";
             case Trouble.Refused _ -> "refused";
         };
     }

@@ -60,7 +60,7 @@ record TargetSurvey(
                                     resources.add(new Resource(path, one.project(), entry)));
                 } catch (ClientException failure) {
                     if (!(failure.failure() instanceof Failure.Refused
-                            || failure.failure() instanceof Failure.NotTrusted)) {
+                            || failure.isUnauthenticated())) {
                         throw failure;
                     }
                     if (path.size() == 1

@@ -7,7 +7,6 @@ import dev.pileus.api.Server;
 import dev.pileus.api.StoragePool;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.client.ClientException;
-import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.backup.store.BackupScope;
 import dev.pileus.model.cluster.Reads;
@@ -92,7 +91,7 @@ record ScopeContents(
         try {
             return api.instances().list();
         } catch (ClientException failed) {
-            if (!(failed.failure() instanceof Failure.NotTrusted)) {
+            if (!failed.isUnauthenticated()) {
                 throw failed;
             }
             return Reads.each(

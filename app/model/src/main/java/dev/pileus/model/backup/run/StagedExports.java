@@ -3,7 +3,6 @@ package dev.pileus.model.backup.run;
 import dev.pileus.api.Json;
 import dev.pileus.base.LimitedInput;
 import dev.pileus.client.ClientException;
-import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.exports.ExportSource;
 import dev.pileus.model.backup.store.BackupFolder;
@@ -65,8 +64,7 @@ public record StagedExports(BackupStore store, ServerApi api, String cluster, In
         try {
             return request.get();
         } catch (ClientException failed) {
-            if (failed.isRefusal(HttpURLConnection.HTTP_FORBIDDEN)
-                    || failed.failure() instanceof Failure.NotTrusted) {
+            if (failed.isRefusal(HttpURLConnection.HTTP_FORBIDDEN) || failed.isUnauthenticated()) {
                 try {
                     Files.delete(file(name));
                 } catch (IOException kept) {

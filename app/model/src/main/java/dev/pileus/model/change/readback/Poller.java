@@ -137,7 +137,11 @@ public record Poller(@Nullable ServerApi server, Timer timer, BooleanSupplier st
     private static boolean mayPass(ClientException failure) {
         return switch (failure.failure()) {
             case Failure.Refused(var status, _) -> status >= 500;
-            case Failure.Unreachable _, Failure.ConnectionLost _, Failure.NoAnswer _ -> true;
+            case Failure.Unreachable _,
+                    Failure.SshFailed _,
+                    Failure.ConnectionLost _,
+                    Failure.NoAnswer _ ->
+                    true;
             default -> false;
         };
     }
@@ -146,7 +150,8 @@ public record Poller(@Nullable ServerApi server, Timer timer, BooleanSupplier st
         return switch (failure.failure()) {
             case Failure.NoAnswer _, Failure.ConnectionLost _ ->
                     Phrase.of("activity.lost.noAnswer");
-            case Failure.Unreachable _ -> Phrase.of("activity.lost.unreachable");
+            case Failure.Unreachable _, Failure.SshFailed _ ->
+                    Phrase.of("activity.lost.unreachable");
             default -> Phrase.verbatim(failure.reason());
         };
     }

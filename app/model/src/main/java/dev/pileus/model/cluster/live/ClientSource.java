@@ -29,7 +29,6 @@ import dev.pileus.client.MemberCalls;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.ServerClient;
 import dev.pileus.client.Timeouts;
-import dev.pileus.client.login.LoginProblem;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Reads;
 import dev.pileus.model.cluster.Subscription;
@@ -42,7 +41,6 @@ import dev.pileus.model.cluster.state.ClusterKeys;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -195,8 +193,7 @@ public final class ClientSource implements ClusterSource {
         } catch (ClientException untold) {
             if (untold.isRefusal(HTTP_FORBIDDEN)
                     || untold.isNotFound()
-                    || (untold.failure() instanceof Failure.NotTrusted(var words)
-                            && LoginProblem.in(words).isEmpty())) {
+                    || untold.failure() instanceof Failure.NotTrusted) {
                 databaseRefused = true;
             }
             return Map.of();
@@ -331,14 +328,12 @@ public final class ClientSource implements ClusterSource {
         return api.only(api.firstEndpoint()).within(new Timeouts(timeout, timeout, timeout));
     }
 
-    /// Runs a read, and returns an empty list on a standalone server, which refuses to list members
-    /// and groups (contract 9.1).
+    /// Runs a read, and returns an empty list on a standalone server.
     private static <T> List<T> ofCluster(Supplier<List<T>> read) {
         try {
             return read.get();
         } catch (ClientException failure) {
-            if (failure.failure() instanceof Failure.Refused(int status, String text)
-                    && text.toLowerCase(Locale.ROOT).contains("is not clustered")) {
+            if (failure.isNotClustered()) {
                 return List.of();
             }
             throw explain(failure);

@@ -3,7 +3,6 @@ package dev.pileus.model.cluster.live;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.client.ServerApi;
-import dev.pileus.client.login.LoginProblem;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.ClusterImageDraft;
 import dev.pileus.model.cluster.Link;
@@ -80,15 +79,14 @@ public final class FreshImage {
     /// Finds a read that has failed although a login is stored, as when the server rejects it.
     private static Optional<Trouble> loginTrouble(ClusterImage image) {
         return image.unread().stream()
-                .map(UnreadPart::reason)
-                .filter(reason -> LoginProblem.in(reason).isPresent())
-                .findFirst()
-                .map(Trouble.NotTrusted::new);
+                .map(UnreadPart::trouble)
+                .filter(Trouble.LoginFailed.class::isInstance)
+                .findFirst();
     }
 
     private static void interrupt(ClusterImageDraft draft, Trouble trouble, InstantSource time) {
         draft.link(new Link.Interrupted(trouble, time.instant()));
-        draft.unread(Part.MEMBERS, trouble.words());
+        draft.unread(Part.MEMBERS, trouble);
     }
 
     /// Reads the member list from `first`, and then the other parts of the cluster's state.
@@ -190,7 +188,7 @@ public final class FreshImage {
                 draft.read(part);
             });
         } catch (TroubleException failure) {
-            holder.change(draft -> draft.unread(part, failure.trouble().words()));
+            holder.change(draft -> draft.unread(part, failure.trouble()));
         }
     }
 

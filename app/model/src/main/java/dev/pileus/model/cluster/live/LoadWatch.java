@@ -8,7 +8,6 @@ import dev.pileus.api.Resources;
 import dev.pileus.api.Server;
 import dev.pileus.api.StoragePool;
 import dev.pileus.api.UpgradeWait;
-import dev.pileus.client.login.LoginProblem;
 import dev.pileus.model.cluster.MemberImage.MemberLoad;
 import dev.pileus.model.cluster.MemberReport;
 import dev.pileus.model.cluster.Trouble;
@@ -187,7 +186,8 @@ public final class LoadWatch {
             return true;
         } catch (TroubleException failure) {
             if (failure.trouble() instanceof Trouble.Unreachable
-                    || LoginProblem.in(failure.trouble().words()).isPresent()) {
+                    || failure.trouble() instanceof Trouble.SshFailed
+                    || failure.trouble() instanceof Trouble.LoginFailed) {
                 undelivered.put(name, failure.trouble());
             }
             if (!blamesMember(failure.trouble())) {
@@ -223,7 +223,13 @@ public final class LoadWatch {
             case Trouble.Refused(var status, _) -> status != HttpURLConnection.HTTP_NOT_FOUND;
             case Trouble.NoAnswer _, Trouble.NoLeader _ -> true;
             case Trouble.Unreachable(var cause, _) -> cause == Trouble.Unreachable.Cause.TIMED_OUT;
-            case Trouble.NotAServer _, Trouble.UnknownCertificate _, Trouble.NotTrusted _ -> false;
+            case Trouble.NotAServer _,
+                    Trouble.TooLarge _,
+                    Trouble.SshFailed _,
+                    Trouble.UnknownCertificate _,
+                    Trouble.NotTrusted _,
+                    Trouble.LoginFailed _ ->
+                    false;
         };
     }
 

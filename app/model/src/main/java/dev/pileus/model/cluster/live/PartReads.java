@@ -4,7 +4,6 @@ import dev.pileus.api.Cluster;
 import dev.pileus.api.Server;
 import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.cluster.ClusterImageDraft;
-import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.Trouble.TroubleException;
 import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.cluster.server.Capabilities;
@@ -68,7 +67,7 @@ final class PartReads {
         try {
             return source.cluster();
         } catch (TroubleException failure) {
-            if (!(failure.trouble() instanceof Trouble.NotTrusted) || !server.isTrusted()) {
+            if (!failure.trouble().isDenial() || !server.isTrusted()) {
                 throw failure;
             }
             var environment = server.environment();

@@ -300,7 +300,7 @@ final class Readers implements AutoCloseable {
                 }
                 var trouble = failure.trouble();
                 holder.change(draft -> {
-                    draft.unread(part, trouble.words());
+                    draft.unread(part, trouble);
                     failed.accept(draft, trouble);
                 });
             }

@@ -106,7 +106,7 @@ record Obstacles(ClusterImage image, String member, ServerRules rules) {
         if (quorum.state() == Quorum.State.LOST) {
             obstacles.add(new Obstacle.QuorumLost(quorum));
         } else if (image.link() instanceof Link.Interrupted interrupted) {
-            obstacles.add(new Obstacle.Disconnected(interrupted.reason()));
+            obstacles.add(new Obstacle.Disconnected(interrupted.trouble()));
         } else if (image.isRestricted()) {
             obstacles.add(new Obstacle.Restricted());
         } else if (image.pending().contains(Part.INSTANCES)) {

@@ -1,6 +1,7 @@
 package dev.pileus.model.forecast.maintenance;
 
 import dev.pileus.api.Json;
+import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.cluster.state.ShutdownLimit;
 import dev.pileus.model.forecast.Caution;
@@ -134,7 +135,7 @@ public final class ReleasedForecasts {
                         ? UnreadPart.Part.SERVER
                         : UnreadPart.Part.INSTANCES;
         var reason = mark + Json.mapper().writeValueAsString(value);
-        return List.of(new Doubt.Unread(new UnreadPart(part, reason)));
+        return List.of(new Doubt.Unread(new UnreadPart(part, new Trouble.NoAnswer(reason))));
     }
 
     private static List<String> marked(List<Doubt> doubts, String mark) {

@@ -1,10 +1,10 @@
 package dev.pileus.model.forecast.status;
 
+import dev.pileus.model.cluster.live.LinkTexts;
 import dev.pileus.model.forecast.Caution;
 import dev.pileus.model.forecast.Destination.Obstacle;
 import dev.pileus.model.forecast.maintenance.ReleasedForecasts;
 import dev.pileus.model.forecast.scriptlet.ScriptletTexts;
-import dev.pileus.model.text.LoginTexts;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -174,8 +174,8 @@ public final class CautionTexts {
             case Obstacle.NotClustered() -> Phrase.of("plan.obstacle.notClustered");
             case Obstacle.UnknownMember(var member) ->
                     Phrase.of("plan.obstacle.unknownMember", member);
-            case Obstacle.Disconnected(var reason) ->
-                    Phrase.of("plan.obstacle.disconnected", LoginTexts.orVerbatim(reason));
+            case Obstacle.Disconnected(var trouble) ->
+                    Phrase.of("plan.obstacle.disconnected", LinkTexts.message(trouble));
             case Obstacle.MemberOffline(var member) -> Phrase.of("plan.obstacle.offline", member);
             case Obstacle.Upgrading(var member) -> Phrase.of("plan.obstacle.upgrading", member);
             case Obstacle.Restricted() -> Phrase.of("plan.obstacle.restricted");

@@ -1,6 +1,7 @@
 package dev.pileus.model.forecast.status;
 
 import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.ServiceDoubts;
@@ -57,9 +58,9 @@ public final class DoubtTexts {
 
     private static Phrase unread(UnreadPart part) {
         var fact = Phrase.of("status.doubt.unread", name(part.part()));
-        return OversizeTexts.of(part.reason())
-                .<Phrase>map(cause -> new Phrase.Joined(" ", List.of(fact, cause)))
-                .orElse(fact);
+        return part.trouble() instanceof Trouble.TooLarge(var failure, _)
+                ? new Phrase.Joined(" ", List.of(fact, OversizeTexts.of(failure)))
+                : fact;
     }
 
     private static Phrase name(UnreadPart.Part part) {

@@ -81,8 +81,7 @@ public record RecoveryScan(List<Volume> volumes, List<Dependency> missing) {
             var _ = of(server, List.of());
             return true;
         } catch (ClientException failure) {
-            if (failure.failure() instanceof Failure.Refused
-                    || failure.failure() instanceof Failure.NotTrusted) {
+            if (failure.failure() instanceof Failure.Refused || failure.isUnauthenticated()) {
                 return false;
             }
             throw failure;

@@ -161,7 +161,7 @@ public final class ConnectionEvidence implements EvidenceSource {
             return ports.at(endpoint).members().list();
         } catch (ClientException failed) {
             var trouble = Trouble.of(failed);
-            if (trouble instanceof Trouble.NotTrusted
+            if (trouble.isDenial()
                     || (trouble instanceof Trouble.UnknownCertificate
                             && pin().isEmpty()
                             && addresses().size() == 1)) {
@@ -169,7 +169,7 @@ public final class ConnectionEvidence implements EvidenceSource {
                         new Phrase.Told(messages ->
                                 new OpeningTexts(messages)
                                         .of(connection.connection().name(), trouble));
-            } else if (failed.reason().contains("not clustered")) {
+            } else if (failed.isNotClustered()) {
                 refusal = Phrase.of("diagnosis.cli.standalone");
             }
             throw failed;

@@ -50,8 +50,7 @@ final class MemberPorts {
                     ? serving(server)
                     : PortReading.UNASKED;
         } catch (ClientException failed) {
-            var state =
-                    Trouble.of(failed) instanceof Trouble.NotTrusted ? State.UNASKED : State.SILENT;
+            var state = Trouble.of(failed).isDenial() ? State.UNASKED : State.SILENT;
             return new PortReading(state, Optional.empty(), failed.reason());
         }
     }
@@ -78,7 +77,7 @@ final class MemberPorts {
                 case Failure.UntrustedServer(var presented, _) ->
                         new PortReading(State.ANSWERS, Optional.of(presented), "");
                 case Failure.Interrupted _ -> PortReading.UNASKED;
-                case Failure.Unreachable _ ->
+                case Failure.Unreachable _, Failure.SshFailed _ ->
                         handshake(url, members, State.ANSWERS, State.SILENT, failed.reason());
                 default ->
                         handshake(

@@ -1,6 +1,5 @@
 package dev.pileus.model.settings.access;
 
-import dev.pileus.client.Failure;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.resources.stored.Stored;
@@ -54,7 +53,7 @@ final class StoredTrust {
                 failure ->
                         Optional.of(ResultFinding.holds(Phrase.of("stored.refused")))
                                 .filter(_ ->
-                                        failure.failure() instanceof Failure.NotTrusted
+                                        failure.isUnauthenticated()
                                                 || failure.isRefusal(FORBIDDEN)));
     }
 }

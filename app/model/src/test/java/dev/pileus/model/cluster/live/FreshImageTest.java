@@ -81,7 +81,8 @@ class FreshImageTest {
     void aPartThatFailsCostsNoOther() throws InterruptedException {
         source.broken.put("warnings", new Trouble.Refused(500, "broken"));
 
-        assertThat(read().unread()).containsExactly(new UnreadPart(Part.WARNINGS, "broken"));
+        assertThat(read().unread())
+                .containsExactly(new UnreadPart(Part.WARNINGS, new Trouble.Refused(500, "broken")));
     }
 
     @Test

@@ -143,7 +143,8 @@ class LiveClusterTest {
         source.broken.put("certificates", new Trouble.NotTrusted("Forbidden"));
         var live = read(QUIET);
         assertThat(live.image().unread())
-                .containsExactly(new UnreadPart(Part.CERTIFICATES, "Forbidden"));
+                .containsExactly(
+                        new UnreadPart(Part.CERTIFICATES, new Trouble.NotTrusted("Forbidden")));
         assertThat(live.image().members()).hasSize(2);
     }
 

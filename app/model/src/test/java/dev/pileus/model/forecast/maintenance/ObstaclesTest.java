@@ -48,7 +48,7 @@ class ObstaclesTest {
                 arguments(
                         "no connection",
                         scene().interrupted(new Trouble.NoAnswer("no route")),
-                        List.of(new Obstacle.Disconnected("no route"))),
+                        List.of(new Obstacle.Disconnected(new Trouble.NoAnswer("no route")))),
                 arguments(
                         "no quorum",
                         scene().status("Offline", "m2", "m3"),

@@ -10,6 +10,7 @@ import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.UnreadPart;
 import java.time.Instant;
 import java.util.List;
@@ -41,7 +42,7 @@ final class Maps {
     }
 
     static ClusterImage unread(ClusterImage image, UnreadPart.Part part) {
-        var unread = List.of(new UnreadPart(part, "timeout"));
+        var unread = List.of(new UnreadPart(part, Trouble.refused(500, "timeout")));
         return image(CONNECTED, SERVER, image.members(), image.instances(), unread);
     }
 
