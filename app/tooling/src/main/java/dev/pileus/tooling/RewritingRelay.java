@@ -33,16 +33,21 @@ final class RewritingRelay {
         this.answers = answers;
     }
 
-    /// Accepts connections until the thread is interrupted.
-    ///
-    /// @throws IOException when the socket cannot be created, and at the interrupt
-    void serve(Path socket) throws IOException {
-        try (var listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
-            listener.bind(UnixDomainSocketAddress.of(socket));
+    /// Creates a socket, and serves it in the background until the process ends.
+    void start(Path socket) throws IOException {
+        var listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+        listener.bind(UnixDomainSocketAddress.of(socket));
+        Thread.startVirtualThread(() -> accept(listener));
+    }
+
+    private void accept(ServerSocketChannel listener) {
+        try (listener) {
             while (true) {
                 var client = listener.accept();
                 Thread.startVirtualThread(() -> relay(client));
             }
+        } catch (IOException e) {
+            LOG.error("The relay has stopped", e);
         }
     }
 

@@ -54,6 +54,29 @@ class SourceLauncherTest {
         assertThat(result.output()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "tour --out pictures, tooling.TourMain --out pictures",
+        "bench console --no-history 10, tooling.ConsoleBenchMain --no-history 10",
+        "bench --rounds 1, bench.BenchMain --rounds 1",
+        "tool LargeCluster folder, bench.LargeCluster folder"
+    })
+    void becomesTheProgramOfACommand(String command, String expected) {
+        var script =
+                """
+                . ../../pileus help >/dev/null
+                for step in need_drawing prepare_engine build_tooling build_bench curl
+                do eval "$step() { :; }"; done
+                jvm() { java=(echo); }
+                %s
+                echo still the shell
+                """
+                        .formatted(command);
+
+        assertThat(Command.of("bash", "-c", script).output().strip())
+                .isEqualTo("dev.pileus." + expected);
+    }
+
     @Test
     void discardsTheJarsOfAnotherVersionBeforeABuild(@TempDir Path root) throws IOException {
         Files.writeString(root.resolve("pom.xml"), "    <revision>0.6.0</revision>\n");
