@@ -51,4 +51,9 @@ public record Affected(Type type, String name) {
                 };
         return new Affected(type, data.title());
     }
+
+    /// Returns the snapshot of an instance or volume.
+    public static Affected snapshot(String owner, String name) {
+        return new Affected(Type.SNAPSHOT, owner + "/" + name);
+    }
 }

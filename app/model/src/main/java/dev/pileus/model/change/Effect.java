@@ -82,12 +82,31 @@ public record Effect(
         return of(Kind.DATA_LOST, subject, "effect.deleted");
     }
 
+    /// Returns the deletion of settings, which loses no data.
+    public static Effect deletedDefinition(String name) {
+        return of(Kind.NOTE, Affected.Type.DEFINITION.named(name), "effect.deleted");
+    }
+
     public static Effect overwritten(Affected subject) {
         return of(Kind.DATA_LOST, subject, "effect.overwritten");
     }
 
+    public static Effect reverted(Affected subject) {
+        return of(Kind.DATA_LOST, subject, "effect.reverted");
+    }
+
+    /// Returns the possible loss of whatever is still stored in a pool or on a member.
+    public static Effect remains(Affected place) {
+        return of(Kind.DATA_LOST, place, "effect.remains").certainIf(false);
+    }
+
     public static Effect stopped(Affected subject) {
         return of(Kind.DOWN, subject, "effect.stopped");
+    }
+
+    /// Returns that a client of the API loses its access.
+    public static Effect cutOff(String client) {
+        return of(Kind.DOWN, Affected.Type.CLIENT.named(client), "effect.cutOff");
     }
 
     public static Effect restarts(Affected subject) {

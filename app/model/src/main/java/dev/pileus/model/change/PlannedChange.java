@@ -22,6 +22,14 @@ public interface PlannedChange {
         return List.of();
     }
 
+    /// Returns what the plan does to users, in any order; does not block.
+    ///
+    /// @param image the current state, which adds what the plan does not hold, such as whether an
+    ///   instance runs; it may lack the plan's subjects
+    default List<Effect> effects(ClusterImage image) {
+        return List.of();
+    }
+
     /// Returns the warnings to show before the user confirms the plan.
     default List<Remark> cautions() {
         return List.of();

@@ -1,5 +1,6 @@
 package dev.pileus.model.change;
 
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.cluster.state.ShutdownLimit;
@@ -147,6 +148,12 @@ public interface StepPlan extends PlannedChange {
     /// Returns the plan's message with the given key suffix, formatted with its arguments.
     default Phrase text(String kind) {
         return Phrase.of(key() + kind, arguments().toArray());
+    }
+
+    /// Returns the effects of the steps' tasks. A plan whose tasks have effects adds its own to these.
+    @Override
+    default List<Effect> effects(ClusterImage image) {
+        return steps().stream().flatMap(step -> step.task().effects(image).stream()).toList();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.pileus.model.definitions;
 
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.Step;
@@ -78,6 +79,11 @@ public record DefinitionDeletion(Map<Entity, Integer> users, StockCommands comma
     @Override
     public Phrase subtitle() {
         return plan().subtitle();
+    }
+
+    @Override
+    public List<Effect> effects(ClusterImage image) {
+return plan().effects(image);
     }
 
     @Override

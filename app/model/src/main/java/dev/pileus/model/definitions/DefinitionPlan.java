@@ -4,6 +4,8 @@ import dev.pileus.api.Flags;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.Affected;
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.Identifying;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.StepContext;
@@ -17,6 +19,7 @@ import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.definitions.DefinitionRequest.Kind;
 import dev.pileus.model.definitions.DefinitionRequest.Presence;
 import dev.pileus.model.forecast.StockCommands;
+import dev.pileus.model.resources.BridgeOverlaps;
 import dev.pileus.model.resources.stored.Stored;
 import dev.pileus.model.resources.stored.StoredValues;
 import dev.pileus.model.text.Phrase;
@@ -153,6 +156,14 @@ public record DefinitionPlan(
                                             .toList())));
         }
         return steps;
+    }
+
+    @Override
+    public List<Effect> effects(ClusterImage image) {
+if (wanted.kind() == Kind.NETWORK) {
+return BridgeOverlaps.ofNew(wanted.name(), wanted.type(), wanted.config(), image);
+}
+return wanted.wiped().stream().map(Affected.Type.DISK::named).map(disk -> Effect.of(Effect.Kind.DATA_LOST, disk, "effect.erased")).toList();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.pileus.model.definitions;
 
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.ClusterImage;
@@ -44,6 +45,11 @@ public record VolumeBatch(VolumeChange.Kind kind, List<VolumeChange> changes) im
     @Override
     public Phrase failure(Step step) {
         return Phrase.of("definitions.volume." + kind.word() + ".failed", step.subject());
+    }
+
+    @Override
+    public List<Effect> effects(ClusterImage image) {
+return changes.stream().flatMap(change -> change.effects(image).stream()).toList();
     }
 
     @Override

@@ -1,5 +1,9 @@
 package dev.pileus.model.definitions;
 
+import dev.pileus.model.instances.move.RsyncLosses;
+import dev.pileus.api.Instance;
+import dev.pileus.model.change.Affected;
+import dev.pileus.model.change.Effect;
 import dev.pileus.api.InstanceUpdate;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.api.StorageVolume.NewVolume;
@@ -139,6 +143,24 @@ public record VolumeChange(
     /// Returns the display name, qualified by project since other projects may use the same name.
     static String title(StorageVolume volume) {
         return new InstanceKey(volume.project(), volume.name()).title();
+    }
+
+    @Override
+    public List<Effect> effects(ClusterImage image) {
+var subject = Affected.of(DataIdentity.of(pool, volume));
+return switch (kind) {
+case DELETE -> List.of(Effect.deleted(subject));
+case REVERT -> List.of(Effect.reverted(subject));
+case FORGET -> List.of(Effect.deleted(Affected.snapshot(volume.name(), target)));
+case DETACH -> disruption(instance(target), image);
+case MOVE -> RsyncLosses.ofVolume(image, pool, volume).stream().toList();
+case CREATE, ATTACH, RESIZE, SNAPSHOT, COPY -> List.of();
+};
+    }
+
+    private static List<Effect> disruption(InstanceKey user, ClusterImage image) {
+        var effect = Effect.of(Effect.Kind.DOWN, Affected.of(user), "effect.disrupted");
+        return image.instance(user).filter(Instance::isUp).isPresent() ? List.of(effect.certainIf(false)) : List.of();
     }
 
     @Override

@@ -1,5 +1,8 @@
 package dev.pileus.model.instances;
 
+import dev.pileus.model.change.Affected;
+import java.util.ArrayList;
+import dev.pileus.model.change.Effect;
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.client.ClientException;
@@ -77,6 +80,18 @@ public record InstanceDeletion(List<Doomed> instances, StockCommands commands) i
                                 String.join(", ", instance.volumes()),
                                 instance.volumes().size()))
                 .toList();
+    }
+
+    @Override
+    public List<Effect> effects(ClusterImage image) {
+var effects = new ArrayList<Effect>();
+for (var instance : instances) {
+effects.add(Effect.deleted(Affected.of(instance.key())));
+for (var volume : instance.volumes()) {
+effects.add(Effect.deleted(Affected.Type.VOLUME.named(volume)).withGrounds(cautions()));
+}
+}
+return effects;
     }
 
     @Override

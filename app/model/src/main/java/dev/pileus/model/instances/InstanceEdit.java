@@ -1,5 +1,8 @@
 package dev.pileus.model.instances;
 
+import dev.pileus.model.change.Affected;
+import java.util.ArrayList;
+import dev.pileus.model.change.Effect;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.api.InstanceSnapshot.NewSnapshot;
@@ -96,6 +99,27 @@ public record InstanceEdit(
     @Override
     public List<Object> arguments() {
         return List.of(titles(instances), name);
+    }
+
+    @Override
+    public List<Effect> effects(ClusterImage image) {
+if (!kind.losesData()) {
+return List.of();
+}
+var effects = new ArrayList<Effect>();
+for (var key : instances) {
+effects.add(loss(Affected.of(key)));
+if (kind == Kind.REVERT && image.instance(key).filter(Instance::isUp).isPresent()) {
+effects.add(Effect.restarts(Affected.of(key)));
+}
+}
+volumes.forEach(volume -> effects.add(loss(Affected.Type.VOLUME.named(volume))));
+return effects;
+    }
+
+    private Effect loss(Affected owner) {
+        var loss = kind == Kind.REVERT ? Effect.reverted(owner) : Effect.deleted(Affected.snapshot(owner.name(), name));
+        return loss.withGrounds(cautions());
     }
 
     @Override

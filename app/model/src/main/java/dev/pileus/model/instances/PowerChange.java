@@ -1,5 +1,12 @@
 package dev.pileus.model.instances;
 
+import dev.pileus.model.forecast.start.StartForecast;
+import dev.pileus.model.instances.move.RiskEffects;
+import dev.pileus.model.change.Affected;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.ArrayList;
+import dev.pileus.model.change.Effect;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.api.StatusCode;
@@ -109,6 +116,46 @@ public record PowerChange(
     @Override
     public List<Object> arguments() {
         return List.of(instances.getFirst().title(), instances.size());
+    }
+
+    @Override
+    public List<Effect> effects(ClusterImage image) {
+var failures = failedRestarts(image);
+var failing = failures.stream().map(Effect::subject).collect(Collectors.toSet());
+var effects = new ArrayList<Effect>();
+for (var instance : instances) {
+if (!failing.contains(Affected.of(instance))) {
+effect(instance).ifPresent(effects::add);
+}
+}
+effects.addAll(failures);
+return effects;
+    }
+
+    private Optional<Effect> effect(InstanceKey instance) {
+        var subject = Affected.of(instance);
+        if (deleted.contains(instance.title())) {
+            return Optional.of(Effect.deleted(subject).because(Phrase.of("instances.effect.ephemeral")));
+        }
+        Optional<Effect> outage = switch (power) {
+            case STOP -> Optional.of(Effect.stopped(subject));
+            case FREEZE -> Optional.of(Effect.of(Effect.Kind.DOWN, subject, "instances.effect.frozen"));
+            case RESTART -> Optional.of(Effect.restarts(subject));
+            case START, UNFREEZE -> Optional.empty();
+        };
+        return force ? outage.map(effect -> effect.because(Phrase.of("instances.effect.forced"))) : outage;
+    }
+
+    /// Returns the outages of instances that their members will refuse to start again.
+    private List<Effect> failedRestarts(ClusterImage image) {
+        var present = instances.stream().flatMap(key -> image.instance(key).stream()).toList();
+        if (power != Power.RESTART || present.isEmpty()) {
+            return List.of();
+        }
+        var converter = new RiskEffects(Effect.Kind.DOWN, Set.of());
+        return StartForecast.failedStarts(image, present).stream()
+                .flatMap(risk -> converter.of(risk).stream())
+                .toList();
     }
 
     @Override

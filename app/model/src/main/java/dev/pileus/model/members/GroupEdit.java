@@ -1,5 +1,6 @@
 package dev.pileus.model.members;
 
+import dev.pileus.model.change.Effect;
 import dev.pileus.api.ClusterGroup;
 import dev.pileus.api.Project;
 import dev.pileus.model.change.StepPlan;
@@ -81,6 +82,11 @@ public record GroupEdit(
     @Override
     public boolean isDestructive() {
         return isNoticed();
+    }
+
+    @Override
+    public List<Effect> effects(ClusterImage image) {
+return projects.isEmpty() ? List.of() : List.of(Effect.deletedDefinition(name()));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.pileus.model.members;
 
+import dev.pileus.model.change.PlanEffects;
 import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.Affecting;
 import dev.pileus.model.change.DataIdentity;
@@ -95,7 +96,7 @@ public record HostServicePlan(
 
     @Override
     public List<Effect> effects(ClusterImage image) {
-        return cutOff;
+        return Stream.concat(cutOff.stream(), draft.effects(image).stream()).toList();
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.pileus.model.members;
 
+import dev.pileus.model.members.maintenance.MaintenanceEffects;
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet;
@@ -45,6 +47,11 @@ public record MaintenancePlan(Plan plan, StockCommands commands, String domain, 
     @Override
     public List<Remark> cautions() {
         return decoded().cautions();
+    }
+
+    @Override
+    public List<Effect> effects(ClusterImage image) {
+return decoded().effects(image);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.pileus.model.members;
 
+import dev.pileus.model.members.maintenance.MaintenanceEffects;
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet;
@@ -126,6 +128,11 @@ public record MemberMaintenance(
     @Override
     public List<DataIdentity> destroys(ClusterImage image) {
         return DataIdentity.of(MaintenanceTexts.deleted(plan()).orElse(List.of()), image);
+    }
+
+    @Override
+    public List<Effect> effects(ClusterImage image) {
+return MaintenanceEffects.of(forecast, image);
     }
 
     @Override

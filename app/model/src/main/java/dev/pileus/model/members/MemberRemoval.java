@@ -1,5 +1,6 @@
 package dev.pileus.model.members;
 
+import dev.pileus.model.change.Effect;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.PlanSheet;
@@ -109,6 +110,11 @@ public record MemberRemoval(
     @Override
     public List<DataIdentity> destroys(ClusterImage image) {
         return decoded().destroys(image);
+    }
+
+    @Override
+    public List<Effect> effects(ClusterImage image) {
+return decoded().effects(image);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.pileus.model.members;
 
+import dev.pileus.model.change.Effect;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.MicroCloud;
@@ -161,6 +162,13 @@ public record RemovalPlan(
                                 volumes.stream()
                                         .map(one -> DataIdentity.of(one.pool(), one.volume())))
                         .toList();
+    }
+
+    @Override
+    public List<Effect> effects(ClusterImage image) {
+var effects = new ArrayList<>(RemovalEffects.of(this, image));
+effects.addAll(StepPlan.super.effects(image));
+return effects;
     }
 
     @Override

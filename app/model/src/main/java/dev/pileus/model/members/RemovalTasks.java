@@ -1,5 +1,8 @@
 package dev.pileus.model.members;
 
+import dev.pileus.model.members.maintenance.MaintenanceEffects;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.change.Effect;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepContext;
@@ -35,6 +38,11 @@ public final class RemovalTasks {
     }
 
     public record Evacuate(MaintenanceForecast<EvacuationPlan> forecast) implements Task {
+    @Override
+    public List<Effect> effects(ClusterImage image) {
+return MaintenanceEffects.beforeRemoval(forecast, image);
+    }
+
         @Override
         public void run(StepContext context) {
             var readBack = context.readBack();

@@ -36,20 +36,8 @@ public record BlockedPorts(
     /// @param whole whether it is known to block all of the target's ports
     private record Block(List<String> acls, boolean whole) {}
 
-    public static List<Effect> by(SharedEdit plan, ClusterImage image) {
-        var disrupted =
-                plan.users().stream()
-                        .filter(SharedEdit.User::isDisrupted)
-                        .map(SharedEdit.User::instance)
-                        .collect(Collectors.toSet());
-        if (disrupted.isEmpty()) {
-            return List.of();
-        }
-        var write = plan.write();
-        var ports =
-                new BlockedPorts(
-                        image, disrupted, plan.subject(), write.before(image), write.after(image));
-        return image.definitions().networks().stream().flatMap(ports::on).toList();
+    List<Effect> effects() {
+        return image.definitions().networks().stream().flatMap(this::on).toList();
     }
 
     private Stream<Effect> on(Network network) {

@@ -2,6 +2,10 @@ package dev.pileus.model.networks;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.pileus.model.cluster.Subject;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.change.Effect;
 import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.Network;
 import dev.pileus.base.IpLiterals;
@@ -101,5 +105,11 @@ public record ForwardKind() implements ListenerKind<ForwardKind.Id, ForwardKind.
                 .<ResourceRequest>map(present ->
                         new ResourceRequest.Edit(id, present.value().with(port), present.etag()))
                 .orElseGet(() -> new ResourceRequest.Create(id, Update.EMPTY.with(port)));
+    }
+
+    /// Includes the ports of load balancers, so that all ports are listed by network.
+    @Override
+    public List<Effect> effectsOfDisruption(Subject edited, Record before, Record after, Set<InstanceKey> disrupted, ClusterImage image) {
+        return new BlockedPorts(image, disrupted, edited, before, after).effects();
     }
 }

@@ -1,5 +1,6 @@
 package dev.pileus.model.networks;
 
+import java.util.ArrayList;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Network;
 import dev.pileus.client.ServerApi;
@@ -33,14 +34,23 @@ public interface ListenerKind<S extends NetworkItem.Id, U extends Record>
         return "listen_address";
     }
 
-    default List<PortRoute> routesAfter(Subject id, List<FieldChange> changes, ClusterImage image) {
-        return find(id, image)
+    @Override
+    default List<Effect> effectsOfEdit(S id, List<FieldChange> changes, ClusterImage image) {
+        var after = find(id, image)
                 .map(item -> routes(subject(item), fromFields(fields(item).with(changes))))
                 .orElse(List.of());
+        return closedPorts(id, after, image);
+    }
+
+    @Override
+    default List<Effect> effectsOfDeletion(Subject id, ClusterImage image) {
+        var effects = new ArrayList<>(NetworkItemKind.super.effectsOfDeletion(id, image));
+        effects.addAll(closedPorts(id, List.of(), image));
+        return effects;
     }
 
     /// Returns an effect for each listed route that has ports which the new routes lack.
-    default List<Effect> closedPorts(Subject id, List<PortRoute> after, ClusterImage image) {
+    private List<Effect> closedPorts(Subject id, List<PortRoute> after, ClusterImage image) {
         return listedRoutes(id, image).stream()
                 .flatMap(route -> route.closure(after).stream())
                 .toList();

@@ -1,5 +1,7 @@
 package dev.pileus.model.planfile;
 
+import dev.pileus.model.change.PlanEffects;
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet;
@@ -62,6 +64,11 @@ public record ReopenedPlan(
     @Override
     public List<Remark> verdicts() {
         return current.verdicts();
+    }
+
+    @Override
+    public List<Effect> effects(ClusterImage image) {
+return PlanEffects.of(current, image);
     }
 
     @Override

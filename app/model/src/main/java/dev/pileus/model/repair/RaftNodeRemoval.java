@@ -1,5 +1,8 @@
 package dev.pileus.model.repair;
 
+import dev.pileus.model.change.Affected;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.HostChange;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.text.Remark;
@@ -21,6 +24,11 @@ public record RaftNodeRemoval(Inspection member, String address, String copy)
     @Override
     public List<Object> arguments() {
         return List.of(member.member(), address, member.commands().stateDirectory() + "/" + copy);
+    }
+
+    @Override
+    public List<Effect> effects(ClusterImage image) {
+return List.of(Effect.of(Effect.Kind.DATA_CHANGED, Affected.DATABASE, "repair.effect.node"));
     }
 
     @Override

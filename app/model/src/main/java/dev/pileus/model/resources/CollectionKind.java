@@ -1,5 +1,8 @@
 package dev.pileus.model.resources;
 
+import dev.pileus.model.cluster.InstanceKey;
+import java.util.Set;
+import dev.pileus.model.change.Effect;
 import dev.pileus.api.Json;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.cluster.ClusterImage;
@@ -52,6 +55,14 @@ public interface CollectionKind<S extends Subject, T, U extends Record>
     /// Reads what [#review] can use beyond the image, as one of its observations; blocks.
     default Optional<Record> inspect(ServerApi server, Subject subject, ClusterImage image) {
         return Optional.empty();
+    }
+
+    /// Returns what the edit of any other resource does to those of this kind.
+    ///
+    /// @param before the writable part of the edited resource
+    /// @param disrupted the instances that the edit disrupts; at least one
+    default List<Effect> effectsOfDisruption(Subject edited, Record before, Record after, Set<InstanceKey> disrupted, ClusterImage image) {
+        return List.of();
     }
 
     default void create(ServerApi server, S subject, U content) {

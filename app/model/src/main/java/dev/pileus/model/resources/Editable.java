@@ -1,5 +1,6 @@
 package dev.pileus.model.resources;
 
+import dev.pileus.model.change.Effect;
 import dev.pileus.api.Instance;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
@@ -44,6 +45,11 @@ public interface Editable<S extends Subject, T, U extends Record> {
     /// @param after empty for a deletion
     default KindReview review(S subject, Optional<U> after, ClusterImage image) {
         return KindReview.NONE;
+    }
+
+    /// Returns what an edit does beyond its [#impacts] on the users.
+    default List<Effect> effectsOfEdit(S subject, List<FieldChange> changes, ClusterImage image) {
+        return List.of();
     }
 
     default SharedConfig fields(T resource) {

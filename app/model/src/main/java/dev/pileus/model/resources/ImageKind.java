@@ -1,5 +1,9 @@
 package dev.pileus.model.resources;
 
+import dev.pileus.model.cluster.Subject;
+import dev.pileus.model.change.Affected;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.change.Effect;
 import dev.pileus.api.Image;
 import dev.pileus.api.Image.ImageUpdate;
 import dev.pileus.client.ServerApi;
@@ -57,5 +61,10 @@ public final class ImageKind extends EntityKind<Entity.Image, Image, ImageUpdate
     @Override
     public Optional<Function<Image, SharedConfig>> history() {
         return Optional.empty();
+    }
+
+    @Override
+    public List<Effect> effectsOfDeletion(Subject subject, ClusterImage image) {
+return List.of(Effect.deleted(Affected.Type.IMAGE.named(subject.name())));
     }
 }

@@ -1,5 +1,6 @@
 package dev.pileus.model.resources;
 
+import dev.pileus.model.change.Effect;
 import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Network;
@@ -115,5 +116,10 @@ public final class ManagedNetworkKind extends EntityKind<Entity.Network, Network
     public List<Impact> impacts(
             Entity.Network subject, Instance user, List<FieldChange> changes, ClusterImage image) {
         return Impact.ofKeys(changes, HARMLESS, Phrase.of("config.impact.network", subject.name()));
+    }
+
+    @Override
+    public List<Effect> effectsOfEdit(Entity.Network subject, List<FieldChange> changes, ClusterImage image) {
+        return BridgeOverlaps.ofEdit(subject, changes, image);
     }
 }

@@ -1,5 +1,6 @@
 package dev.pileus.model.resources;
 
+import dev.pileus.model.change.Effect;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
 import dev.pileus.model.cluster.ClusterDefinitions;
@@ -104,6 +105,11 @@ public interface ResourceKind<S extends Subject, T, U extends Record> {
 
     default void delete(ServerApi server, S subject) {
         server.collections().delete(path(subject), subject.project());
+    }
+
+    /// Returns what deleting a resource does to users. Servers delete only unused ones.
+    default List<Effect> effectsOfDeletion(Subject subject, ClusterImage image) {
+        return List.of(Effect.deletedDefinition(subject.name()));
     }
 
     /// Returns the URLs of the objects that prevent a deletion.

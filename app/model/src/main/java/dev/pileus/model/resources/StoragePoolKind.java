@@ -1,5 +1,8 @@
 package dev.pileus.model.resources;
 
+import dev.pileus.model.cluster.Subject;
+import dev.pileus.model.change.Affected;
+import dev.pileus.model.change.Effect;
 import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.Instance;
 import dev.pileus.api.StoragePool;
@@ -73,5 +76,10 @@ public final class StoragePoolKind extends EntityKind<Entity.StoragePool, Storag
             List<FieldChange> changes,
             ClusterImage image) {
         return Impact.ofKeys(changes, HARMLESS, Phrase.of("config.impact.pool", subject.name()));
+    }
+
+    @Override
+    public List<Effect> effectsOfDeletion(Subject subject, ClusterImage image) {
+return List.of(Effect.remains(Affected.Type.POOL.named(subject.name())));
     }
 }

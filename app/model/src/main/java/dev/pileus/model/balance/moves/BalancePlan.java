@@ -92,7 +92,7 @@ record BalancePlan(List<CheckedMove> moves, List<Remark> obstacles, List<Remark>
 
         @Override
         public List<Effect> effects(ClusterImage image) {
-            return ((Affecting) planned.task()).effects(image);
+            return planned.task().effects(image);
         }
 
         @Override

@@ -1,5 +1,7 @@
 package dev.pileus.model.repair.certificates;
 
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.Identifying;
 import dev.pileus.model.change.Outcome;
@@ -41,6 +43,11 @@ record CertificatePlan(
                         new Step(
                                 step.subject(), step.action(), step.effect(), command, step.task()))
                 .toList();
+    }
+
+    @Override
+    public List<Effect> effects(ClusterImage image) {
+return draft.effects(image);
     }
 
     @Override

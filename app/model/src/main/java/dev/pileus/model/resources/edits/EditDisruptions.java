@@ -1,5 +1,6 @@
 package dev.pileus.model.resources.edits;
 
+import dev.pileus.model.resources.ResourceKinds;
 import dev.pileus.api.StatusCode;
 import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.Effect;
@@ -17,10 +18,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /// The instances that a [SharedEdit] disrupts, grouped by the kind of disruption.
-public record EditDisruptions(List<SharedEdit.User> users) {
+record EditDisruptions(List<SharedEdit.User> users) {
     private static final int NAMED = 6;
 
-    public EditDisruptions {
+    EditDisruptions {
         users = List.copyOf(users);
     }
 
@@ -30,8 +31,24 @@ public record EditDisruptions(List<SharedEdit.User> users) {
                 .toList();
     }
 
+    /// Returns the effects on the disrupted instances, and on the resources that rely on them.
+    List<Effect> effects(SharedWrite<?, ?, ?> write, ClusterImage image) {
+        var instances = users.stream().filter(SharedEdit.User::isDisrupted).map(SharedEdit.User::instance).collect(Collectors.toSet());
+        if (instances.isEmpty()) {
+            return List.of();
+        }
+        var before = write.before(image);
+        var after = write.after(image);
+        var effects = new ArrayList<Effect>();
+        for (var kind : ResourceKinds.COLLECTIONS) {
+            effects.addAll(kind.effectsOfDisruption(write.subject(), before, after, instances, image));
+        }
+        effects.addAll(onInstances(image));
+        return effects;
+    }
+
     /// Returns an effect for each disrupted instance, which is a mere note for a stopped one.
-    public List<Effect> effects(ClusterImage image) {
+    private List<Effect> onInstances(ClusterImage image) {
         var effects = new ArrayList<Effect>();
         for (var entry : disrupted().entrySet()) {
             var caution = caution(entry.getKey(), entry.getValue());

@@ -1,5 +1,7 @@
 package dev.pileus.model.resources.edits;
 
+import java.util.ArrayList;
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.StepContext;
@@ -101,6 +103,15 @@ public record ResourceDeletion(
             return Phrase.of("definitions.delete.source");
         }
         return restorable.isEmpty() ? text("subtitle") : Phrase.of("definitions.delete.restorable");
+    }
+
+    @Override
+    public List<Effect> effects(ClusterImage image) {
+var effects = new ArrayList<Effect>();
+for (var subject : subjects().toList()) {
+ResourceKinds.of(subject).ifPresent(kind -> effects.addAll(kind.effectsOfDeletion(subject, image)));
+}
+return effects;
     }
 
     @Override

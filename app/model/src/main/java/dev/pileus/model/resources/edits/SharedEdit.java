@@ -1,5 +1,6 @@
 package dev.pileus.model.resources.edits;
 
+import dev.pileus.model.change.Effect;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
@@ -208,6 +209,17 @@ public record SharedEdit(
     @Override
     public List<Remark> verdicts() {
         return review.effects();
+    }
+
+    @Override
+    public List<Effect> effects(ClusterImage image) {
+var effects = new ArrayList<>(new EditDisruptions(users).effects(write, image));
+effects.addAll(effectsOfKind(write, image));
+return effects;
+    }
+
+    private static <S extends Subject> List<Effect> effectsOfKind(SharedWrite<S, ?, ?> write, ClusterImage image) {
+        return write.kind().effectsOfEdit(write.subject(), write.changes(), image);
     }
 
     @Override

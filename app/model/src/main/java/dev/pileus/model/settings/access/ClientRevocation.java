@@ -1,5 +1,6 @@
 package dev.pileus.model.settings.access;
 
+import dev.pileus.model.change.Effect;
 import dev.pileus.api.Flags;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
@@ -83,6 +84,13 @@ public record ClientRevocation(
                         Phrase.verbatim(""),
                         commands.of("config trust remove", fingerprint, ""),
                         new Delete(fingerprint, own)));
+    }
+
+    /// The amber cautions name the ways in which the client can keep its access.
+    @Override
+    public List<Effect> effects(ClusterImage image) {
+boolean certain = cautions.stream().noneMatch(remark -> remark.tone() == Tone.CAUTION);
+return List.of(Effect.cutOff(name).certainIf(certain));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.pileus.model.settings.certificates;
 
+import dev.pileus.model.settings.access.TrustedClient;
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.Task;
@@ -67,6 +69,12 @@ public record CertificateChange(
     public List<Step> steps() {
         return List.of(
                 new Step(before.shortForm(), text("step"), text("effect"), "", new Replace(this)));
+    }
+
+    /// A client that trusts the issuer of the new certificate keeps its access.
+    @Override
+    public List<Effect> effects(ClusterImage image) {
+return TrustedClient.in(image).stream().filter(trusted -> !trusted.own()).map(trusted -> Effect.cutOff(trusted.name())).map(effect -> effect.certainIf(false).because(text("effect"))).toList();
     }
 
     @Override

@@ -257,7 +257,7 @@ class LostAnswersTest {
         });
     }
 
-    private record Sample(Task requests) implements StepPlan, Task, ServerChange {
+    private record Sample(Task requests) implements StepPlan {
         @Override
         public String key() {
             return "sample.";
@@ -270,10 +270,12 @@ class LostAnswersTest {
 
         @Override
         public List<Step> steps() {
-            return List.of(new Step("m4", Phrase.verbatim(""), Phrase.verbatim(""), "", this));
-        }
+            return List.of(new Step("m4", Phrase.verbatim(""), Phrase.verbatim(""), "", new Change(requests)));
+}
+}
 
-        @Override
+private record Change(Task requests) implements Task, ServerChange {
+@Override
         public void run(StepContext context) {
             requests.run(context);
         }

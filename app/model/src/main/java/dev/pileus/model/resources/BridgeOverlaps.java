@@ -1,13 +1,10 @@
-package dev.pileus.model.definitions;
+package dev.pileus.model.resources;
 
 import dev.pileus.api.Network;
 import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
-import dev.pileus.model.resources.BridgeSubnets;
-import dev.pileus.model.resources.FieldChange;
-import dev.pileus.model.resources.SharedConfig;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Map;
@@ -20,12 +17,12 @@ public final class BridgeOverlaps {
 
     private BridgeOverlaps() {}
 
-    public static List<Effect> ofNew(DefinitionRequest wanted, ClusterImage image) {
-        return wanted.type().equals(BRIDGE) ? of(wanted.name(), wanted.config(), image) : List.of();
+    public static List<Effect> ofNew(String name, String type, Map<String, String> config, ClusterImage image) {
+return type.equals(BRIDGE) ? of(name, config, image) : List.of();
     }
 
     /// Looks only at the subnets that the edit changes.
-    public static List<Effect> ofEdit(
+    static List<Effect> ofEdit(
             Entity.Network subject, List<FieldChange> changes, ClusterImage image) {
         var changed = new SharedConfig(Map.of()).with(changes).asConfigUpdate().config();
         return image.definitions()

@@ -1,0 +1,70 @@
+package dev.pileus.model.members;
+
+import dev.pileus.model.change.Affected;
+import dev.pileus.model.change.Effect;
+import dev.pileus.model.change.Effect.Kind;
+import dev.pileus.model.change.MicroCloud;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.Subject;
+import dev.pileus.model.cluster.state.OwnWork;
+import dev.pileus.model.instances.move.RsyncLosses;
+import dev.pileus.model.join.check.ClusterChecks;
+import dev.pileus.model.networks.ListenerKind;
+import dev.pileus.model.resources.ResourceKinds;
+import dev.pileus.model.resources.edits.SharedEdit;
+import dev.pileus.model.settings.access.ClientRevocation;
+import dev.pileus.model.settings.access.TrustedClient;
+import dev.pileus.model.settings.certificates.CertificateChange;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+
+/// The effects of removing a member.
+final class RemovalEffects {
+    private RemovalEffects() {}
+
+    /// Returns the effects of a removal, without those of its evacuation.
+    static List<Effect> of(RemovalPlan plan, ClusterImage image) {
+        var removal = plan.removal();
+        var member = Affected.Type.MEMBER.named(removal.member());
+        var effects =
+                new ArrayList<>(MicroCloud.ofRemoval(image, removal.member(), removal.answers()));
+        if (removal.answers()) {
+            effects.add(Effect.remains(member).because(Phrase.of("members.effect.storage")));
+            for (var move : plan.volumes()) {
+                move.target()
+                        .flatMap(_ -> RsyncLosses.ofVolume(image, move.pool(), move.volume()))
+                        .ifPresent(effects::add);
+            }
+            return effects;
+        }
+        boolean leftOut = OwnWork.of(image).isLeftOut(removal.member());
+        var advice = Phrase.of(leftOut ? "repair.effect.save" : "members.effect.start");
+        var rescue = Phrase.of("members.effect.rescue");
+        if (ClusterChecks.offersReplacement(image, removal.member())) {
+            advice = Phrase.of("members.effect.replace", advice);
+            rescue = Phrase.of("members.effect.replace", rescue);
+        }
+        var rescuable = removal.rescuable().stream().map(Affected::of).toList();
+        var lost = new ArrayList<>(plan.destroys(image).stream().map(Affected::of).toList());
+        plan.images().forEach(name -> lost.add(Affected.Type.IMAGE.named(name)));
+        // The dangers of a forced removal are the lists of these losses.
+        var grounds =
+                plan.cautions().stream().filter(remark -> remark.tone() == Tone.DANGER).toList();
+        for (var subject : lost) {
+            var reason = rescuable.contains(subject) ? rescue : advice;
+            effects.add(
+                    Effect.of(Kind.DATA_LOST, subject, "effect.lost")
+                            .because(reason)
+                            .withGrounds(grounds));
+        }
+        if (lost.isEmpty() || !plan.volumesKnown()) {
+            effects.add(Effect.remains(member).because(advice).withGrounds(grounds));
+        }
+        return effects;
+    }
+}
