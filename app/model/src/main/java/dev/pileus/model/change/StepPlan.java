@@ -1,8 +1,8 @@
 package dev.pileus.model.change;
 
-import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.PlannedChange.Progress;
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.state.ShutdownLimit;
 import dev.pileus.model.cluster.state.ShutdownLimit.Stopping;
 import dev.pileus.model.text.Messages;
@@ -150,7 +150,8 @@ public interface StepPlan extends PlannedChange {
         return Phrase.of(key() + kind, arguments().toArray());
     }
 
-    /// Returns the effects of the steps' tasks. A plan whose tasks have effects adds its own to these.
+    /// Returns the effects of the steps' tasks. A plan whose tasks have effects adds its own to
+    /// these.
     @Override
     default List<Effect> effects(ClusterImage image) {
         return steps().stream().flatMap(step -> step.task().effects(image).stream()).toList();

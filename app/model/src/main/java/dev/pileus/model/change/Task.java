@@ -1,4 +1,5 @@
 package dev.pileus.model.change;
+
 import dev.pileus.model.cluster.ClusterImage;
 import java.util.List;
 

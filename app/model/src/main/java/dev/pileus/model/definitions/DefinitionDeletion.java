@@ -1,7 +1,7 @@
 package dev.pileus.model.definitions;
 
-import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.DataIdentity;
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.cluster.ClusterDefinitions;
@@ -83,7 +83,7 @@ public record DefinitionDeletion(Map<Entity, Integer> users, StockCommands comma
 
     @Override
     public List<Effect> effects(ClusterImage image) {
-return plan().effects(image);
+        return plan().effects(image);
     }
 
     @Override

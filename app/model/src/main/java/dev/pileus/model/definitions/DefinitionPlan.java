@@ -160,10 +160,13 @@ public record DefinitionPlan(
 
     @Override
     public List<Effect> effects(ClusterImage image) {
-if (wanted.kind() == Kind.NETWORK) {
-return BridgeOverlaps.ofNew(wanted.name(), wanted.type(), wanted.config(), image);
-}
-return wanted.wiped().stream().map(Affected.Type.DISK::named).map(disk -> Effect.of(Effect.Kind.DATA_LOST, disk, "effect.erased")).toList();
+        if (wanted.kind() == Kind.NETWORK) {
+            return BridgeOverlaps.ofNew(wanted.name(), wanted.type(), wanted.config(), image);
+        }
+        return wanted.wiped().stream()
+                .map(Affected.Type.DISK::named)
+                .map(disk -> Effect.of(Effect.Kind.DATA_LOST, disk, "effect.erased"))
+                .toList();
     }
 
     @Override

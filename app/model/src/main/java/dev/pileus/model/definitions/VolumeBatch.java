@@ -1,7 +1,7 @@
 package dev.pileus.model.definitions;
 
-import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.DataIdentity;
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.text.Phrase;
@@ -49,7 +49,7 @@ public record VolumeBatch(VolumeChange.Kind kind, List<VolumeChange> changes) im
 
     @Override
     public List<Effect> effects(ClusterImage image) {
-return changes.stream().flatMap(change -> change.effects(image).stream()).toList();
+        return changes.stream().flatMap(change -> change.effects(image).stream()).toList();
     }
 
     @Override

@@ -1,13 +1,12 @@
 package dev.pileus.model.definitions;
 
-import dev.pileus.model.instances.move.RsyncLosses;
 import dev.pileus.api.Instance;
-import dev.pileus.model.change.Affected;
-import dev.pileus.model.change.Effect;
 import dev.pileus.api.InstanceUpdate;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.api.StorageVolume.NewVolume;
+import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.DataIdentity;
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.Task;
@@ -19,6 +18,7 @@ import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.forecast.VolumeMove;
+import dev.pileus.model.instances.move.RsyncLosses;
 import dev.pileus.model.resources.stored.Stored;
 import dev.pileus.model.resources.stored.StoredObjects;
 import dev.pileus.model.resources.stored.StoredValues;
@@ -147,20 +147,22 @@ public record VolumeChange(
 
     @Override
     public List<Effect> effects(ClusterImage image) {
-var subject = Affected.of(DataIdentity.of(pool, volume));
-return switch (kind) {
-case DELETE -> List.of(Effect.deleted(subject));
-case REVERT -> List.of(Effect.reverted(subject));
-case FORGET -> List.of(Effect.deleted(Affected.snapshot(volume.name(), target)));
-case DETACH -> disruption(instance(target), image);
-case MOVE -> RsyncLosses.ofVolume(image, pool, volume).stream().toList();
-case CREATE, ATTACH, RESIZE, SNAPSHOT, COPY -> List.of();
-};
+        var subject = Affected.of(DataIdentity.of(pool, volume));
+        return switch (kind) {
+            case DELETE -> List.of(Effect.deleted(subject));
+            case REVERT -> List.of(Effect.reverted(subject));
+            case FORGET -> List.of(Effect.deleted(Affected.snapshot(volume.name(), target)));
+            case DETACH -> disruption(instance(target), image);
+            case MOVE -> RsyncLosses.ofVolume(image, pool, volume).stream().toList();
+            case CREATE, ATTACH, RESIZE, SNAPSHOT, COPY -> List.of();
+        };
     }
 
     private static List<Effect> disruption(InstanceKey user, ClusterImage image) {
         var effect = Effect.of(Effect.Kind.DOWN, Affected.of(user), "effect.disrupted");
-        return image.instance(user).filter(Instance::isUp).isPresent() ? List.of(effect.certainIf(false)) : List.of();
+        return image.instance(user).filter(Instance::isUp).isPresent()
+                ? List.of(effect.certainIf(false))
+                : List.of();
     }
 
     @Override

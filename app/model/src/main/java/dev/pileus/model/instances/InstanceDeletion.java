@@ -1,12 +1,11 @@
 package dev.pileus.model.instances;
 
-import dev.pileus.model.change.Affected;
-import java.util.ArrayList;
-import dev.pileus.model.change.Effect;
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.client.ClientException;
+import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.DataIdentity;
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.Step;
@@ -22,6 +21,7 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -84,14 +84,15 @@ public record InstanceDeletion(List<Doomed> instances, StockCommands commands) i
 
     @Override
     public List<Effect> effects(ClusterImage image) {
-var effects = new ArrayList<Effect>();
-for (var instance : instances) {
-effects.add(Effect.deleted(Affected.of(instance.key())));
-for (var volume : instance.volumes()) {
-effects.add(Effect.deleted(Affected.Type.VOLUME.named(volume)).withGrounds(cautions()));
-}
-}
-return effects;
+        var effects = new ArrayList<Effect>();
+        for (var instance : instances) {
+            effects.add(Effect.deleted(Affected.of(instance.key())));
+            for (var volume : instance.volumes()) {
+                effects.add(
+                        Effect.deleted(Affected.Type.VOLUME.named(volume)).withGrounds(cautions()));
+            }
+        }
+        return effects;
     }
 
     @Override

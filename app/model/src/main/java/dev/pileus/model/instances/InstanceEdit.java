@@ -1,13 +1,12 @@
 package dev.pileus.model.instances;
 
-import dev.pileus.model.change.Affected;
-import java.util.ArrayList;
-import dev.pileus.model.change.Effect;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.api.InstanceSnapshot.NewSnapshot;
 import dev.pileus.api.InstanceUpdate;
+import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.DataIdentity;
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.PlacementKeys;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
@@ -24,6 +23,7 @@ import dev.pileus.model.resources.stored.StoredObjects;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -103,22 +103,25 @@ public record InstanceEdit(
 
     @Override
     public List<Effect> effects(ClusterImage image) {
-if (!kind.losesData()) {
-return List.of();
-}
-var effects = new ArrayList<Effect>();
-for (var key : instances) {
-effects.add(loss(Affected.of(key)));
-if (kind == Kind.REVERT && image.instance(key).filter(Instance::isUp).isPresent()) {
-effects.add(Effect.restarts(Affected.of(key)));
-}
-}
-volumes.forEach(volume -> effects.add(loss(Affected.Type.VOLUME.named(volume))));
-return effects;
+        if (!kind.losesData()) {
+            return List.of();
+        }
+        var effects = new ArrayList<Effect>();
+        for (var key : instances) {
+            effects.add(loss(Affected.of(key)));
+            if (kind == Kind.REVERT && image.instance(key).filter(Instance::isUp).isPresent()) {
+                effects.add(Effect.restarts(Affected.of(key)));
+            }
+        }
+        volumes.forEach(volume -> effects.add(loss(Affected.Type.VOLUME.named(volume))));
+        return effects;
     }
 
     private Effect loss(Affected owner) {
-        var loss = kind == Kind.REVERT ? Effect.reverted(owner) : Effect.deleted(Affected.snapshot(owner.name(), name));
+        var loss =
+                kind == Kind.REVERT
+                        ? Effect.reverted(owner)
+                        : Effect.deleted(Affected.snapshot(owner.name(), name));
         return loss.withGrounds(cautions());
     }
 

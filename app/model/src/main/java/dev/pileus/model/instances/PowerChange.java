@@ -1,17 +1,12 @@
 package dev.pileus.model.instances;
 
-import dev.pileus.model.forecast.start.StartForecast;
-import dev.pileus.model.instances.move.RiskEffects;
-import dev.pileus.model.change.Affected;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.ArrayList;
-import dev.pileus.model.change.Effect;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.api.StatusCode;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.DataIdentity;
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
@@ -25,12 +20,17 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.state.ShutdownLimit;
 import dev.pileus.model.forecast.StockCommands;
+import dev.pileus.model.forecast.start.StartForecast;
 import dev.pileus.model.instances.files.StartLog;
+import dev.pileus.model.instances.move.RiskEffects;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Starts, stops, restarts, freezes or unfreezes instances.
 ///
@@ -120,30 +120,37 @@ public record PowerChange(
 
     @Override
     public List<Effect> effects(ClusterImage image) {
-var failures = failedRestarts(image);
-var failing = failures.stream().map(Effect::subject).collect(Collectors.toSet());
-var effects = new ArrayList<Effect>();
-for (var instance : instances) {
-if (!failing.contains(Affected.of(instance))) {
-effect(instance).ifPresent(effects::add);
-}
-}
-effects.addAll(failures);
-return effects;
+        var failures = failedRestarts(image);
+        var failing = failures.stream().map(Effect::subject).collect(Collectors.toSet());
+        var effects = new ArrayList<Effect>();
+        for (var instance : instances) {
+            if (!failing.contains(Affected.of(instance))) {
+                effect(instance).ifPresent(effects::add);
+            }
+        }
+        effects.addAll(failures);
+        return effects;
     }
 
     private Optional<Effect> effect(InstanceKey instance) {
         var subject = Affected.of(instance);
         if (deleted.contains(instance.title())) {
-            return Optional.of(Effect.deleted(subject).because(Phrase.of("instances.effect.ephemeral")));
+            return Optional.of(
+                    Effect.deleted(subject).because(Phrase.of("instances.effect.ephemeral")));
         }
-        Optional<Effect> outage = switch (power) {
-            case STOP -> Optional.of(Effect.stopped(subject));
-            case FREEZE -> Optional.of(Effect.of(Effect.Kind.DOWN, subject, "instances.effect.frozen"));
-            case RESTART -> Optional.of(Effect.restarts(subject));
-            case START, UNFREEZE -> Optional.empty();
-        };
-        return force ? outage.map(effect -> effect.because(Phrase.of("instances.effect.forced"))) : outage;
+        Optional<Effect> outage =
+                switch (power) {
+                    case STOP -> Optional.of(Effect.stopped(subject));
+                    case FREEZE ->
+                            Optional.of(
+                                    Effect.of(
+                                            Effect.Kind.DOWN, subject, "instances.effect.frozen"));
+                    case RESTART -> Optional.of(Effect.restarts(subject));
+                    case START, UNFREEZE -> Optional.empty();
+                };
+        return force
+                ? outage.map(effect -> effect.because(Phrase.of("instances.effect.forced")))
+                : outage;
     }
 
     /// Returns the outages of instances that their members will refuse to start again.

@@ -1,8 +1,8 @@
 package dev.pileus.model.members;
 
-import dev.pileus.model.change.Effect;
 import dev.pileus.api.ClusterGroup;
 import dev.pileus.api.Project;
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
@@ -86,7 +86,7 @@ public record GroupEdit(
 
     @Override
     public List<Effect> effects(ClusterImage image) {
-return projects.isEmpty() ? List.of() : List.of(Effect.deletedDefinition(name()));
+        return projects.isEmpty() ? List.of() : List.of(Effect.deletedDefinition(name()));
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.pileus.model.members;
 
-import dev.pileus.model.change.PlanEffects;
 import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.Affecting;
 import dev.pileus.model.change.DataIdentity;

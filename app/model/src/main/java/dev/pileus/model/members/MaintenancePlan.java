@@ -1,8 +1,7 @@
 package dev.pileus.model.members;
 
-import dev.pileus.model.members.maintenance.MaintenanceEffects;
-import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.DataIdentity;
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlanSheet.State;
@@ -51,7 +50,7 @@ public record MaintenancePlan(Plan plan, StockCommands commands, String domain, 
 
     @Override
     public List<Effect> effects(ClusterImage image) {
-return decoded().effects(image);
+        return decoded().effects(image);
     }
 
     @Override

@@ -1,8 +1,7 @@
 package dev.pileus.model.members;
 
-import dev.pileus.model.members.maintenance.MaintenanceEffects;
-import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.DataIdentity;
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlanSheet.State;
@@ -21,6 +20,7 @@ import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
 import dev.pileus.model.forecast.maintenance.Plan;
 import dev.pileus.model.forecast.status.InstanceTexts;
 import dev.pileus.model.instances.PowerChange;
+import dev.pileus.model.members.maintenance.MaintenanceEffects;
 import dev.pileus.model.members.maintenance.MaintenanceProgress;
 import dev.pileus.model.members.maintenance.PlanProgress;
 import dev.pileus.model.members.maintenance.PlanResult.InstanceResult;
@@ -132,7 +132,7 @@ public record MemberMaintenance(
 
     @Override
     public List<Effect> effects(ClusterImage image) {
-return MaintenanceEffects.of(forecast, image);
+        return MaintenanceEffects.of(forecast, image);
     }
 
     @Override

@@ -1,8 +1,8 @@
 package dev.pileus.model.members;
 
-import dev.pileus.model.change.Effect;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.model.change.DataIdentity;
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.ClusterImage;
@@ -114,7 +114,7 @@ public record MemberRemoval(
 
     @Override
     public List<Effect> effects(ClusterImage image) {
-return decoded().effects(image);
+        return decoded().effects(image);
     }
 
     @Override

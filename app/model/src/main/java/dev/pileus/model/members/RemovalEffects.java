@@ -5,23 +5,13 @@ import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.Effect.Kind;
 import dev.pileus.model.change.MicroCloud;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.Entity;
-import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.cluster.state.OwnWork;
 import dev.pileus.model.instances.move.RsyncLosses;
 import dev.pileus.model.join.check.ClusterChecks;
-import dev.pileus.model.networks.ListenerKind;
-import dev.pileus.model.resources.ResourceKinds;
-import dev.pileus.model.resources.edits.SharedEdit;
-import dev.pileus.model.settings.access.ClientRevocation;
-import dev.pileus.model.settings.access.TrustedClient;
-import dev.pileus.model.settings.certificates.CertificateChange;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 
 /// The effects of removing a member.
 final class RemovalEffects {

@@ -1,8 +1,8 @@
 package dev.pileus.model.members;
 
-import dev.pileus.model.change.Effect;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.model.change.DataIdentity;
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.MicroCloud;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.StepPlan;
@@ -166,9 +166,9 @@ public record RemovalPlan(
 
     @Override
     public List<Effect> effects(ClusterImage image) {
-var effects = new ArrayList<>(RemovalEffects.of(this, image));
-effects.addAll(StepPlan.super.effects(image));
-return effects;
+        var effects = new ArrayList<>(RemovalEffects.of(this, image));
+        effects.addAll(StepPlan.super.effects(image));
+        return effects;
     }
 
     @Override

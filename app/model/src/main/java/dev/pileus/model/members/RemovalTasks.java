@@ -1,10 +1,8 @@
 package dev.pileus.model.members;
 
-import dev.pileus.model.members.maintenance.MaintenanceEffects;
-import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.change.Effect;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.Task;
@@ -15,11 +13,13 @@ import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.change.readback.ResultReport.Verdict;
 import dev.pileus.model.change.readback.UnknownResultException;
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.forecast.VolumeMove;
 import dev.pileus.model.forecast.maintenance.EvacuationPlan;
 import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
+import dev.pileus.model.members.maintenance.MaintenanceEffects;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.List;
@@ -38,10 +38,10 @@ public final class RemovalTasks {
     }
 
     public record Evacuate(MaintenanceForecast<EvacuationPlan> forecast) implements Task {
-    @Override
-    public List<Effect> effects(ClusterImage image) {
-return MaintenanceEffects.beforeRemoval(forecast, image);
-    }
+        @Override
+        public List<Effect> effects(ClusterImage image) {
+            return MaintenanceEffects.beforeRemoval(forecast, image);
+        }
 
         @Override
         public void run(StepContext context) {

@@ -9,14 +9,12 @@ import dev.pileus.model.cluster.ties.BridgeForwards;
 import dev.pileus.model.networks.acl.AttachedNic;
 import dev.pileus.model.networks.acl.PortAccess;
 import dev.pileus.model.networks.acl.PortAccess.Level;
-import dev.pileus.model.resources.edits.SharedEdit;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Finds the published ports that the ACLs will block after an edit. A target that is no static

@@ -2,15 +2,15 @@ package dev.pileus.model.networks;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.pileus.model.cluster.Subject;
-import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.change.Effect;
 import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.Network;
 import dev.pileus.base.IpLiterals;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.Effect;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Reads;
+import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.resources.SharedConfig;
 import dev.pileus.model.resources.edits.ResourceRequest;
 import java.util.List;
@@ -109,7 +109,12 @@ public record ForwardKind() implements ListenerKind<ForwardKind.Id, ForwardKind.
 
     /// Includes the ports of load balancers, so that all ports are listed by network.
     @Override
-    public List<Effect> effectsOfDisruption(Subject edited, Record before, Record after, Set<InstanceKey> disrupted, ClusterImage image) {
+    public List<Effect> effectsOfDisruption(
+            Subject edited,
+            Record before,
+            Record after,
+            Set<InstanceKey> disrupted,
+            ClusterImage image) {
         return new BlockedPorts(image, disrupted, edited, before, after).effects();
     }
 }

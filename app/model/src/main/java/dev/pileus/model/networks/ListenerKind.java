@@ -1,6 +1,5 @@
 package dev.pileus.model.networks;
 
-import java.util.ArrayList;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Network;
 import dev.pileus.client.ServerApi;
@@ -12,6 +11,7 @@ import dev.pileus.model.resources.FieldChange;
 import dev.pileus.model.resources.KindReview;
 import dev.pileus.model.resources.SharedKind.Impact;
 import dev.pileus.model.text.Phrase;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,9 +36,10 @@ public interface ListenerKind<S extends NetworkItem.Id, U extends Record>
 
     @Override
     default List<Effect> effectsOfEdit(S id, List<FieldChange> changes, ClusterImage image) {
-        var after = find(id, image)
-                .map(item -> routes(subject(item), fromFields(fields(item).with(changes))))
-                .orElse(List.of());
+        var after =
+                find(id, image)
+                        .map(item -> routes(subject(item), fromFields(fields(item).with(changes))))
+                        .orElse(List.of());
         return closedPorts(id, after, image);
     }
 

@@ -1,10 +1,10 @@
 package dev.pileus.model.repair;
 
 import dev.pileus.model.change.Affected;
-import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.HostChange;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.text.Remark;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +28,8 @@ public record RaftNodeRemoval(Inspection member, String address, String copy)
 
     @Override
     public List<Effect> effects(ClusterImage image) {
-return List.of(Effect.of(Effect.Kind.DATA_CHANGED, Affected.DATABASE, "repair.effect.node"));
+        return List.of(
+                Effect.of(Effect.Kind.DATA_CHANGED, Affected.DATABASE, "repair.effect.node"));
     }
 
     @Override

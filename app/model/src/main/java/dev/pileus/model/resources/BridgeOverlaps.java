@@ -17,8 +17,9 @@ public final class BridgeOverlaps {
 
     private BridgeOverlaps() {}
 
-    public static List<Effect> ofNew(String name, String type, Map<String, String> config, ClusterImage image) {
-return type.equals(BRIDGE) ? of(name, config, image) : List.of();
+    public static List<Effect> ofNew(
+            String name, String type, Map<String, String> config, ClusterImage image) {
+        return type.equals(BRIDGE) ? of(name, config, image) : List.of();
     }
 
     /// Looks only at the subnets that the edit changes.

@@ -1,15 +1,15 @@
 package dev.pileus.model.resources;
 
-import dev.pileus.model.cluster.InstanceKey;
-import java.util.Set;
-import dev.pileus.model.change.Effect;
 import dev.pileus.api.Json;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.forecast.Doubt;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
 /// A kind that the API offers as a conventional collection. An implementation is an empty record,
@@ -61,7 +61,12 @@ public interface CollectionKind<S extends Subject, T, U extends Record>
     ///
     /// @param before the writable part of the edited resource
     /// @param disrupted the instances that the edit disrupts; at least one
-    default List<Effect> effectsOfDisruption(Subject edited, Record before, Record after, Set<InstanceKey> disrupted, ClusterImage image) {
+    default List<Effect> effectsOfDisruption(
+            Subject edited,
+            Record before,
+            Record after,
+            Set<InstanceKey> disrupted,
+            ClusterImage image) {
         return List.of();
     }
 

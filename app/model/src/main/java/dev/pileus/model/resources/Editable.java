@@ -1,9 +1,9 @@
 package dev.pileus.model.resources;
 
-import dev.pileus.model.change.Effect;
 import dev.pileus.api.Instance;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Subject;

@@ -1,14 +1,14 @@
 package dev.pileus.model.resources;
 
-import dev.pileus.model.cluster.Subject;
-import dev.pileus.model.change.Affected;
-import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.change.Effect;
 import dev.pileus.api.Image;
 import dev.pileus.api.Image.ImageUpdate;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.Affected;
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.cluster.ClusterDefinitions;
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.cluster.live.ClientSource;
 import java.util.List;
@@ -65,6 +65,6 @@ public final class ImageKind extends EntityKind<Entity.Image, Image, ImageUpdate
 
     @Override
     public List<Effect> effectsOfDeletion(Subject subject, ClusterImage image) {
-return List.of(Effect.deleted(Affected.Type.IMAGE.named(subject.name())));
+        return List.of(Effect.deleted(Affected.Type.IMAGE.named(subject.name())));
     }
 }

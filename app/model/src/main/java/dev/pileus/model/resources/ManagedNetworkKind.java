@@ -1,10 +1,10 @@
 package dev.pileus.model.resources;
 
-import dev.pileus.model.change.Effect;
 import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Network;
 import dev.pileus.api.Project;
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
@@ -119,7 +119,8 @@ public final class ManagedNetworkKind extends EntityKind<Entity.Network, Network
     }
 
     @Override
-    public List<Effect> effectsOfEdit(Entity.Network subject, List<FieldChange> changes, ClusterImage image) {
+    public List<Effect> effectsOfEdit(
+            Entity.Network subject, List<FieldChange> changes, ClusterImage image) {
         return BridgeOverlaps.ofEdit(subject, changes, image);
     }
 }

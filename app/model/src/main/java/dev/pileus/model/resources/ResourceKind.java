@@ -1,8 +1,8 @@
 package dev.pileus.model.resources;
 
-import dev.pileus.model.change.Effect;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Subject;

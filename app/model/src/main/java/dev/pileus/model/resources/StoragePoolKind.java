@@ -1,14 +1,14 @@
 package dev.pileus.model.resources;
 
-import dev.pileus.model.cluster.Subject;
-import dev.pileus.model.change.Affected;
-import dev.pileus.model.change.Effect;
 import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.Instance;
 import dev.pileus.api.StoragePool;
+import dev.pileus.model.change.Affected;
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.cluster.live.ClientSource;
 import dev.pileus.model.resources.SharedKind.Impact;
@@ -80,6 +80,6 @@ public final class StoragePoolKind extends EntityKind<Entity.StoragePool, Storag
 
     @Override
     public List<Effect> effectsOfDeletion(Subject subject, ClusterImage image) {
-return List.of(Effect.remains(Affected.Type.POOL.named(subject.name())));
+        return List.of(Effect.remains(Affected.Type.POOL.named(subject.name())));
     }
 }

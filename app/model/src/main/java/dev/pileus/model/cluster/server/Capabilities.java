@@ -163,4 +163,15 @@ public final class Capabilities {
     private boolean isOurEngine() {
         return server.product() == Product.PILEUS;
     }
+
+    /// Compares the servers, since needs and plans that hold capabilities are values.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Capabilities those && server.equals(those.server);
+    }
+
+    @Override
+    public int hashCode() {
+        return server.hashCode();
+    }
 }

@@ -1,6 +1,5 @@
 package dev.pileus.model.repair.certificates;
 
-import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.Identifying;
@@ -9,6 +8,7 @@ import dev.pileus.model.change.PlanWrapper;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.settings.certificates.CertificateChange;
 import dev.pileus.model.text.Phrase;
@@ -47,7 +47,7 @@ record CertificatePlan(
 
     @Override
     public List<Effect> effects(ClusterImage image) {
-return draft.effects(image);
+        return draft.effects(image);
     }
 
     @Override

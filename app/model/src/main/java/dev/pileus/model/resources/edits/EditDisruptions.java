@@ -1,11 +1,11 @@
 package dev.pileus.model.resources.edits;
 
-import dev.pileus.model.resources.ResourceKinds;
 import dev.pileus.api.StatusCode;
 import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.resources.ResourceKinds;
 import dev.pileus.model.resources.SharedKind.Impact;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -33,7 +33,11 @@ record EditDisruptions(List<SharedEdit.User> users) {
 
     /// Returns the effects on the disrupted instances, and on the resources that rely on them.
     List<Effect> effects(SharedWrite<?, ?, ?> write, ClusterImage image) {
-        var instances = users.stream().filter(SharedEdit.User::isDisrupted).map(SharedEdit.User::instance).collect(Collectors.toSet());
+        var instances =
+                users.stream()
+                        .filter(SharedEdit.User::isDisrupted)
+                        .map(SharedEdit.User::instance)
+                        .collect(Collectors.toSet());
         if (instances.isEmpty()) {
             return List.of();
         }
@@ -41,7 +45,8 @@ record EditDisruptions(List<SharedEdit.User> users) {
         var after = write.after(image);
         var effects = new ArrayList<Effect>();
         for (var kind : ResourceKinds.COLLECTIONS) {
-            effects.addAll(kind.effectsOfDisruption(write.subject(), before, after, instances, image));
+            effects.addAll(
+                    kind.effectsOfDisruption(write.subject(), before, after, instances, image));
         }
         effects.addAll(onInstances(image));
         return effects;

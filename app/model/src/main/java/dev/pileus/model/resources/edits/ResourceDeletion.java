@@ -1,8 +1,7 @@
 package dev.pileus.model.resources.edits;
 
-import java.util.ArrayList;
-import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.DataIdentity;
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
@@ -20,6 +19,7 @@ import dev.pileus.model.resources.stored.StoredObjects;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -107,11 +107,12 @@ public record ResourceDeletion(
 
     @Override
     public List<Effect> effects(ClusterImage image) {
-var effects = new ArrayList<Effect>();
-for (var subject : subjects().toList()) {
-ResourceKinds.of(subject).ifPresent(kind -> effects.addAll(kind.effectsOfDeletion(subject, image)));
-}
-return effects;
+        var effects = new ArrayList<Effect>();
+        for (var subject : subjects().toList()) {
+            ResourceKinds.of(subject)
+                    .ifPresent(kind -> effects.addAll(kind.effectsOfDeletion(subject, image)));
+        }
+        return effects;
     }
 
     @Override

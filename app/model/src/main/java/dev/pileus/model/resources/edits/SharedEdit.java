@@ -1,9 +1,9 @@
 package dev.pileus.model.resources.edits;
 
-import dev.pileus.model.change.Effect;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange.FollowUp;
@@ -213,12 +213,13 @@ public record SharedEdit(
 
     @Override
     public List<Effect> effects(ClusterImage image) {
-var effects = new ArrayList<>(new EditDisruptions(users).effects(write, image));
-effects.addAll(effectsOfKind(write, image));
-return effects;
+        var effects = new ArrayList<>(new EditDisruptions(users).effects(write, image));
+        effects.addAll(effectsOfKind(write, image));
+        return effects;
     }
 
-    private static <S extends Subject> List<Effect> effectsOfKind(SharedWrite<S, ?, ?> write, ClusterImage image) {
+    private static <S extends Subject> List<Effect> effectsOfKind(
+            SharedWrite<S, ?, ?> write, ClusterImage image) {
         return write.kind().effectsOfEdit(write.subject(), write.changes(), image);
     }
 

@@ -1,7 +1,7 @@
 package dev.pileus.model.settings.access;
 
-import dev.pileus.model.change.Effect;
 import dev.pileus.api.Flags;
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.Task;
@@ -89,8 +89,8 @@ public record ClientRevocation(
     /// The amber cautions name the ways in which the client can keep its access.
     @Override
     public List<Effect> effects(ClusterImage image) {
-boolean certain = cautions.stream().noneMatch(remark -> remark.tone() == Tone.CAUTION);
-return List.of(Effect.cutOff(name).certainIf(certain));
+        boolean certain = cautions.stream().noneMatch(remark -> remark.tone() == Tone.CAUTION);
+        return List.of(Effect.cutOff(name).certainIf(certain));
     }
 
     @Override

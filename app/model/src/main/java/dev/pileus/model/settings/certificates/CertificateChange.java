@@ -1,6 +1,5 @@
 package dev.pileus.model.settings.certificates;
 
-import dev.pileus.model.settings.access.TrustedClient;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
@@ -9,6 +8,7 @@ import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.change.readback.ServerChange;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.settings.access.TrustedClient;
 import dev.pileus.model.settings.certificates.CertificateReplacement.Presented;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -74,7 +74,11 @@ public record CertificateChange(
     /// A client that trusts the issuer of the new certificate keeps its access.
     @Override
     public List<Effect> effects(ClusterImage image) {
-return TrustedClient.in(image).stream().filter(trusted -> !trusted.own()).map(trusted -> Effect.cutOff(trusted.name())).map(effect -> effect.certainIf(false).because(text("effect"))).toList();
+        return TrustedClient.in(image).stream()
+                .filter(trusted -> !trusted.own())
+                .map(trusted -> Effect.cutOff(trusted.name()))
+                .map(effect -> effect.certainIf(false).because(text("effect")))
+                .toList();
     }
 
     @Override

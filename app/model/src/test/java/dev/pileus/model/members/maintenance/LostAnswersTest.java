@@ -270,12 +270,18 @@ class LostAnswersTest {
 
         @Override
         public List<Step> steps() {
-            return List.of(new Step("m4", Phrase.verbatim(""), Phrase.verbatim(""), "", new Change(requests)));
-}
-}
+            return List.of(
+                    new Step(
+                            "m4",
+                            Phrase.verbatim(""),
+                            Phrase.verbatim(""),
+                            "",
+                            new Change(requests)));
+        }
+    }
 
-private record Change(Task requests) implements Task, ServerChange {
-@Override
+    private record Change(Task requests) implements Task, ServerChange {
+        @Override
         public void run(StepContext context) {
             requests.run(context);
         }
