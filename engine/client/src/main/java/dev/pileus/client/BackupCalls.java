@@ -76,43 +76,33 @@ public final class BackupCalls {
         default void downloading(long done, long total) {}
     }
 
-    /// Exports an instance, and returns when the file is complete. The file is replaced only then,
-    /// and only its owner may read it.
+    /// Exports to a local file, and returns when the file is complete. The file is replaced only
+    /// then, and only its owner may read it.
     ///
     /// @throws java.io.UncheckedIOException if the file cannot be written
-    public void exportInstance(
-            String project,
-            String instance,
-            ExportOptions options,
-            Path file,
-            ExportProgress progress) {
-        export(ExportSource.instance(project, instance), options, file, progress);
+    public void export(
+            ExportSource source, ExportOptions options, Path file, ExportProgress progress) {
+        try {
+            // Creates the temporary file before the backup, so that an unwritable folder costs the
+            // server no work.
+            var partial =
+                    Files.createTempFile(
+                            file.toAbsolutePath().resolveSibling(""), ".export-", ".part");
+            try {
+                fetch(source, options, partial, progress);
+                DurableFiles.publish(partial, file);
+            } finally {
+                Files.deleteIfExists(partial);
+            }
+        } catch (UncheckedIOException full) {
+            throw Transfer.disk(file, Objects.requireNonNull(full.getCause()));
+        } catch (IOException e) {
+            throw Transfer.disk(file, e);
+        }
     }
 
-    /// Exports a custom volume to a local file, and returns when the file is complete. The file is
-    /// replaced only then, and only its owner may read it.
-    ///
-    /// @param member the member that stores the volume; empty if only one has a volume of that name
-    /// @throws java.io.UncheckedIOException if the file cannot be written
-    public void exportVolume(
-            String project,
-            String pool,
-            String member,
-            String volume,
-            ExportOptions options,
-            Path file,
-            ExportProgress progress) {
-        export(ExportSource.volume(project, pool, member, volume), options, file, progress);
-    }
-
-    /// Reads an export with its snapshots while the server packs it; needs `direct_backup`. A
-    /// failed export just ends early, which the reader must detect.
-    public <T> T stream(ExportSource source, String compression, DownloadReader<T> reader)
-            throws IOException {
-        return stream(source, new ExportOptions(true, compression), reader);
-    }
-
-    /// Works likewise, with or without the snapshots.
+    /// Reads an export while the server packs it; needs `direct_backup`. A failed export just ends
+    /// early, which the reader must detect.
     public <T> T stream(ExportSource source, ExportOptions options, DownloadReader<T> reader)
             throws IOException {
         var wanted = newBackup("", options, true);
@@ -120,15 +110,8 @@ public final class BackupCalls {
                 .read(reader);
     }
 
-    /// Lets the server store a backup with snapshots, and reads it. The caller must [#delete] it,
-    /// also after a failure.
-    public <T> T storeAndRead(
-            ExportSource source, String name, String compression, DownloadReader<T> reader)
-            throws IOException {
-        return storeAndRead(source, name, new ExportOptions(true, compression), reader);
-    }
-
-    /// Works likewise, with or without the snapshots.
+    /// Lets the server store a backup, and reads it. The caller must [#delete] it, also after a
+    /// failure.
     public <T> T storeAndRead(
             ExportSource source, String name, ExportOptions options, DownloadReader<T> reader)
             throws IOException {
@@ -287,27 +270,6 @@ public final class BackupCalls {
         return new Transfer(calls.withMinimumTimeout(TRANSFER), request)
                 .put(content, headers)
                 .accepted();
-    }
-
-    private void export(
-            ExportSource source, ExportOptions options, Path file, ExportProgress progress) {
-        try {
-            // Creates the temporary file before the backup, so that an unwritable folder costs the
-            // server no work.
-            var partial =
-                    Files.createTempFile(
-                            file.toAbsolutePath().resolveSibling(""), ".export-", ".part");
-            try {
-                fetch(source, options, partial, progress);
-                DurableFiles.publish(partial, file);
-            } finally {
-                Files.deleteIfExists(partial);
-            }
-        } catch (UncheckedIOException full) {
-            throw Transfer.disk(file, Objects.requireNonNull(full.getCause()));
-        } catch (IOException e) {
-            throw Transfer.disk(file, e);
-        }
     }
 
     private void fetch(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.client.BackupCalls.ExportOptions;
 import dev.pileus.client.BackupCalls.ExportProgress;
+import dev.pileus.client.exports.ExportSource;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,7 +77,11 @@ class BackupCallsTest {
 
     private static void export(ServerApi api, Path file) {
         api.backups()
-                .exportInstance("default", "c1", ExportOptions.DEFAULT, file, ExportProgress.NONE);
+                .export(
+                        ExportSource.instance("default", "c1"),
+                        ExportOptions.DEFAULT,
+                        file,
+                        ExportProgress.NONE);
     }
 
     private static List<String> methods(FakeServer server) throws InterruptedException {

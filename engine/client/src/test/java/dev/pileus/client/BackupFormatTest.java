@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.client.BackupCalls.ExportOptions;
 import dev.pileus.client.BackupCalls.ExportProgress;
+import dev.pileus.client.exports.ExportSource;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -20,9 +21,8 @@ class BackupFormatTest {
 
             assertThatThrownBy(() ->
                             client.backups()
-                                    .exportInstance(
-                                            "default",
-                                            "c1",
+                                    .export(
+                                            ExportSource.instance("default", "c1"),
                                             ExportOptions.DEFAULT,
                                             file,
                                             ExportProgress.NONE))

@@ -3,6 +3,7 @@ package dev.pileus.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.pileus.client.BackupCalls.ExportOptions;
 import dev.pileus.client.exports.ExportSource;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,7 +36,10 @@ class UnixTransferTest {
         try (var server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
                 var client = ServerClient.open(ClientSettings.unix(socket))) {
             server.bind(UnixDomainSocketAddress.of(socket));
-            var download = new FutureTask<>(() -> client.backups().stream(WEB, "gzip", this::read));
+            var download =
+                    new FutureTask<>(() ->
+                            client.backups().stream(
+                                    WEB, new ExportOptions(true, "gzip"), this::read));
             var thread = Thread.startVirtualThread(download);
             try (var connection = server.accept()) {
                 connection.write(StandardCharsets.US_ASCII.encode(HEAD));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.client.BackupCalls.ExportOptions;
 import dev.pileus.client.BackupCalls.ExportProgress;
 import dev.pileus.client.OperationCalls.OperationOutcome;
+import dev.pileus.client.exports.ExportSource;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.PileusCluster;
@@ -70,9 +71,8 @@ class BackupCallsIT {
         var uploaded = new AtomicLong();
         try (var client = Peers.overSocket(cluster, "m1")) {
             var backups = client.backups();
-            backups.exportInstance(
-                    "default",
-                    "c1",
+            backups.export(
+                    ExportSource.instance("default", "c1"),
                     new ExportOptions(false, "gzip"),
                     instance,
                     new ExportProgress() {
@@ -81,11 +81,8 @@ class BackupCallsIT {
                             downloaded.set(done);
                         }
                     });
-            backups.exportVolume(
-                    "default",
-                    "default",
-                    "m2",
-                    "v1",
+            backups.export(
+                    ExportSource.volume("default", "default", "m2", "v1"),
                     ExportOptions.DEFAULT,
                     volume,
                     ExportProgress.NONE);

@@ -1,18 +1,18 @@
 package dev.pileus.model.transfer;
 
+import dev.pileus.client.BackupCalls.ExportOptions;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.archives.ArchiveExport;
 import dev.pileus.model.archives.ArchiveSource;
 import dev.pileus.model.archives.ArchiveTransfer;
-import dev.pileus.model.backup.export.ExportPlan;
+import dev.pileus.model.archives.ExportFile;
 import dev.pileus.model.backup.restore.ArchiveImport;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -40,15 +40,9 @@ record ArchiveCopy(ServerApi target, Path folder) {
                                 + UUID.randomUUID()
                                 + (original.isIso() ? ".iso" : ".tar.gz"));
         try {
-            var export =
-                    new ExportPlan(
-                            original.entity(),
-                            file,
-                            true,
-                            false,
-                            new StockCommands(source.server().server().get().product(), ""),
-                            Optional.empty());
-            export.steps().getFirst().task().run(source.part(0, EXPORTED));
+            var options = new ExportOptions(true, original.isIso() ? "" : "gzip");
+            new ArchiveExport(source.server(), original.source(), options)
+                    .save(new ExportFile(file, false), source.part(0, EXPORTED));
             return send(original, importer.apply(file), source.part(EXPORTED, 1), target);
         } finally {
             try {

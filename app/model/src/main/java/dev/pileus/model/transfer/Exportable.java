@@ -2,14 +2,12 @@ package dev.pileus.model.transfer;
 
 import dev.pileus.api.StorageVolume;
 import dev.pileus.client.BackupCalls;
-import dev.pileus.client.ClientException;
-import dev.pileus.client.ServerApi;
 import dev.pileus.client.exports.DownloadReader;
 import dev.pileus.client.exports.ExportSource;
+import dev.pileus.model.archives.ArchiveExport;
 import dev.pileus.model.archives.IdMap;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.text.Phrase;
 import java.io.FilterInputStream;
@@ -17,18 +15,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// An instance or a custom volume whose files are read through an export.
 ///
 /// @param shifts by the directory of the archive to which each applies
 record Exportable(ExportSource source, boolean isIso, Map<String, IdMap> shifts) {
-    private static final Logger LOG = LoggerFactory.getLogger(Exportable.class);
     private static final String VOLUME = "volume";
     private static final Pattern SHIFTED =
             Pattern.compile("backup/(?:(container|snapshots/[^/]+)/rootfs(?:/|$)|volume)");
@@ -48,13 +42,6 @@ record Exportable(ExportSource source, boolean isIso, Map<String, IdMap> shifts)
                 ExportSource.volume(place.project(), place.pool(), place.location(), place.name()),
                 reading.volume().contentType().equals(StorageVolume.ISO),
                 Map.of(VOLUME, IdMap.of(reading.volume().config())));
-    }
-
-    Entity entity() {
-        return source.pool().isEmpty()
-                ? new Entity.Instance(source.project(), source.name())
-                : new Entity.Volume(
-                        source.pool(), source.project(), source.name(), source.member());
     }
 
     Exportable renamed(UnaryOperator<String> naming) {
@@ -87,30 +74,12 @@ record Exportable(ExportSource source, boolean isIso, Map<String, IdMap> shifts)
         var options = new BackupCalls.ExportOptions(withSnapshots, isIso ? "none" : "gzip");
         var server = context.server();
         DownloadReader<ExportTree> reader = (content, _) -> read(content, context.stopped());
+        boolean streams =
+                !isIso && Capabilities.of(server.server().get()).archives().streamsExports();
         try {
-            if (!isIso && Capabilities.of(server.server().get()).archives().streamsExports()) {
-                return server.backups().stream(source, options, reader);
-            }
-            var name = "export-" + UUID.randomUUID();
-            try {
-                return server.backups().storeAndRead(source, name, options, reader);
-            } finally {
-                discard(server, name);
-            }
+            return new ArchiveExport(server, source, options).read(streams, reader);
         } catch (IOException truncated) {
             throw new FailedException(Phrase.of("backup.truncated"));
-        }
-    }
-
-    private void discard(ServerApi server, String backup) {
-        try {
-            server.backups().delete(source, backup);
-        } catch (ClientException failure) {
-            LOG.warn(
-                    "Cannot delete the backup {} of {}, which will expire",
-                    backup,
-                    source,
-                    failure);
         }
     }
 

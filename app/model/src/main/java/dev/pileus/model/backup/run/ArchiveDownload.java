@@ -3,10 +3,11 @@ package dev.pileus.model.backup.run;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Operation;
 import dev.pileus.api.StorageVolume;
+import dev.pileus.client.BackupCalls.ExportOptions;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
-import dev.pileus.client.exports.DownloadReader;
+import dev.pileus.model.archives.ArchiveExport;
 import dev.pileus.model.backup.store.ArchiveFormat;
 import dev.pileus.model.backup.store.BackupItem;
 import dev.pileus.model.backup.store.StoreException;
@@ -216,22 +217,15 @@ record ArchiveDownload(
         BackupItem run() {
             var staged = owner.staged;
 
-            DownloadReader<BackupItem> reader = this::save;
+            var export =
+                    new ArchiveExport(owner.api, one.source(), new ExportOptions(true, algorithm));
             try {
-                if (streams()) {
-                    var item = owner.api.backups().stream(one.source(), algorithm, reader);
-                    if (!snapshot.isEmpty()) {
-                        // Lets the server finish before the snapshot is deleted.
-                        owner.serverError(one);
-                    }
-                    return item;
+                var item = export.read(streams(), staged, this::save);
+                if (streams() && !snapshot.isEmpty()) {
+                    // Lets the server finish before the snapshot is deleted.
+                    owner.serverError(one);
                 }
-                var name = staged.add(one.source());
-                try {
-                    return owner.api.backups().storeAndRead(one.source(), name, algorithm, reader);
-                } finally {
-                    staged.clear(name);
-                }
+                return item;
             } catch (ClientException failed) {
                 throw switch (failed.failure()) {
                     case Failure.OperationFailed _ when isOutOfSpace(failed) -> failed;

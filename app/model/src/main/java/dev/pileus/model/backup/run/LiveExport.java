@@ -3,6 +3,7 @@ package dev.pileus.model.backup.run;
 import dev.pileus.api.Instance;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.exports.ExportSource;
+import dev.pileus.model.archives.ArchiveExport;
 import dev.pileus.model.backup.pause.Interruptions;
 import dev.pileus.model.backup.run.BackupPlan.Layout;
 import dev.pileus.model.backup.store.ArchiveFormat;
@@ -58,10 +59,7 @@ public record LiveExport(
 
         @Override
         public Optional<LiveExport> read(Sources sources, ClusterImage image) {
-            var source =
-                    subject instanceof Entity.Volume(var pool, var project, var name, var member)
-                            ? ExportSource.volume(project, pool, member, name)
-                            : ExportSource.instance(subject.project(), subject.name());
+            var source = ArchiveExport.sourceOf(subject);
             var api = sources.connection().api();
             var survey = survey(api, source);
             var settings = settings(source, file, "");

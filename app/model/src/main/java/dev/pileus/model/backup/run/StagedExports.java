@@ -5,6 +5,7 @@ import dev.pileus.base.LimitedInput;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.exports.ExportSource;
+import dev.pileus.model.archives.ArchiveExport;
 import dev.pileus.model.backup.store.BackupFolder;
 import dev.pileus.model.backup.store.BackupStore;
 import dev.pileus.model.backup.store.OwnerFiles;
@@ -31,7 +32,8 @@ import tools.jackson.core.JacksonException;
 /// user's, nor that of a run into another store. The caller holds the store's lock.
 ///
 /// @param cluster the fingerprint of the cluster's certificate
-public record StagedExports(BackupStore store, ServerApi api, String cluster, InstantSource time) {
+public record StagedExports(BackupStore store, ServerApi api, String cluster, InstantSource time)
+        implements ArchiveExport.Staging {
     private static final int VERSION = 1;
     private static final Pattern SNAPSHOT = Pattern.compile("pileus-backup-[0-9a-f]{12}");
     private static final Pattern NOTE =
@@ -49,7 +51,8 @@ public record StagedExports(BackupStore store, ServerApi api, String cluster, In
     }
 
     /// Notes a backup that is about to be requested, and returns its name.
-    String add(ExportSource source) throws IOException {
+    @Override
+    public String add(ExportSource source) throws IOException {
         return note("pileus-" + UUID.randomUUID(), source);
     }
 
@@ -100,7 +103,8 @@ public record StagedExports(BackupStore store, ServerApi api, String cluster, In
 
     /// Deletes a backup and then its note; returns false if it may remain. Keeps the note of one
     /// that is not found, which a server that is still packing may list later.
-    boolean clear(String name) {
+    @Override
+    public boolean clear(String name) {
         try {
             var note = read(name);
             if (note.isPresent() && note.get().createdAt().plus(EXPIRED).isAfter(time.instant())) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.pileus.client.BackupCalls.ExportOptions;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.exports.ExportSource;
 import dev.pileus.client.remotes.FoundRemotes;
@@ -182,7 +183,7 @@ class UnpackedBackupIT {
                             .storeAndRead(
                                     source,
                                     "fast",
-                                    algorithm,
+                                    new ExportOptions(true, algorithm),
                                     (content, _) ->
                                             ArchiveWriting.unpack(
                                                     content,
