@@ -58,7 +58,7 @@ public record Briefing(
     /// any other danger or caution keeps a line of its own.
     public static Briefing of(List<Effect> effects, List<Remark> remarks, Messages messages) {
         var folded = new HashSet<Remark>();
-        effects.forEach(effect -> folded.addAll(effect.grounds()));
+        effects.forEach(effect -> folded.addAll(effect.details()));
         var others = remarks.stream().filter(remark -> !folded.contains(remark)).toList();
         var lines = new ArrayList<>(EffectTexts.lines(effects));
         var notes = new ArrayList<Remark>();

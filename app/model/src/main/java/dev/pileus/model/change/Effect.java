@@ -1,5 +1,7 @@
 package dev.pileus.model.change;
 
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -12,13 +14,16 @@ import java.util.stream.Stream;
 /// not hold them.
 ///
 /// @param certain false if the effect only may occur; its cause then says what is unknown
-/// @param grounds the plan's remarks that say the same at length, which are folded behind it
+/// @param grounds the plan's cautions that say the same at length. The user consents to them, plan
+///   files hold them, and the briefing folds them behind the effect's line
+/// @param destroyed the lost data that a backup may hold, whose age the briefing then shows
 public record Effect(
         Kind kind,
         boolean certain,
         Affected subject,
         Cause cause,
         List<Remark> grounds,
+        List<DataIdentity> destroyed,
         Optional<Remedy> remedy) {
 
     public static final Comparator<Tone> WORST_TONE_FIRST =
@@ -28,6 +33,7 @@ public record Effect(
 
     public Effect {
         grounds = List.copyOf(grounds);
+        destroyed = List.copyOf(destroyed);
     }
 
     /// The kinds of effects, the worst first.
@@ -65,7 +71,8 @@ public record Effect(
     /// @param statement the key of a message whose arguments are the subjects' names and their
     ///   number; an effect that is not certain uses that key with the suffix `.may`
     /// @param reason one short sentence that suits one subject and several; may be empty
-    public record Cause(String statement, Phrase reason) {}
+    /// @param background shown on request; unlike a ground, it needs no consent
+    public record Cause(String statement, Phrase reason, Optional<Remark> background) {}
 
     /// A request that avoids or ends an effect.
     ///
@@ -74,8 +81,8 @@ public record Effect(
 
     /// Returns a certain effect, with the statement of its [Cause].
     public static Effect of(Kind kind, Affected subject, String statement) {
-        var cause = new Cause(statement, Phrase.verbatim(""));
-        return new Effect(kind, true, subject, cause, List.of(), Optional.empty());
+        var cause = new Cause(statement, Phrase.verbatim(""), Optional.empty());
+        return new Effect(kind, true, subject, cause, List.of(), List.of(), Optional.empty());
     }
 
     public static Effect deleted(Affected subject) {
@@ -114,28 +121,52 @@ public record Effect(
     }
 
     public Effect certainIf(boolean known) {
-        return new Effect(kind, known, subject, cause, grounds, remedy);
+        return new Effect(kind, known, subject, cause, grounds, destroyed, remedy);
     }
 
     public Effect because(Phrase reason) {
-        var explained = new Cause(cause.statement(), reason);
-        return new Effect(kind, certain, subject, explained, grounds, remedy);
+        var explained = new Cause(cause.statement(), reason, cause.background());
+        return new Effect(kind, certain, subject, explained, grounds, destroyed, remedy);
+    }
+
+    public Effect withBackground(Remark remark) {
+        var explained = new Cause(cause.statement(), cause.reason(), Optional.of(remark));
+        return new Effect(kind, certain, subject, explained, grounds, destroyed, remedy);
+    }
+
+    public Effect destroying(List<DataIdentity> data) {
+        return new Effect(kind, certain, subject, cause, grounds, data, remedy);
+    }
+
+    /// Names an instance as the lost data, unless it is gone already.
+    public Effect destroying(InstanceKey instance, ClusterImage image) {
+        return destroying(DataIdentity.of(List.of(instance), image));
     }
 
     public Effect withGrounds(List<Remark> remarks) {
-        return new Effect(kind, certain, subject, cause, remarks, remedy);
+        return new Effect(kind, certain, subject, cause, remarks, destroyed, remedy);
     }
 
     public Effect withRemedy(Phrase title, PlanRequest request) {
         var offered = Optional.of(new Remedy(title, request));
-        return new Effect(kind, certain, subject, cause, grounds, offered);
+        return new Effect(kind, certain, subject, cause, grounds, destroyed, offered);
     }
 
-    /// Returns the colour, which is never milder than that of a warning among the grounds. An
+    /// Returns the cautions of effects in their order, each once.
+    public static List<Remark> cautions(List<Effect> effects) {
+        return effects.stream().flatMap(effect -> effect.grounds.stream()).distinct().toList();
+    }
+
+    /// Returns what is folded behind the effect's line.
+    public List<Remark> details() {
+        return Stream.concat(grounds.stream(), cause.background().stream()).toList();
+    }
+
+    /// Returns the colour, which is never milder than that of a warning among the details. An
     /// outage that only may occur is amber; a possible loss stays red.
     public Tone tone() {
         var own = kind == Kind.DOWN && !certain ? Tone.CAUTION : kind.tone;
-        return Stream.concat(Stream.of(own), grounds.stream().map(Remark::tone))
+        return Stream.concat(Stream.of(own), details().stream().map(Remark::tone))
                 .min(WORST_TONE_FIRST)
                 .orElseThrow();
     }

@@ -66,7 +66,7 @@ public final class EffectTexts {
                 grounds.add(new Remark(whole.tone(), sentence, whole.detail()));
             }
         }
-        effects.forEach(effect -> grounds.addAll(effect.grounds()));
+        effects.forEach(effect -> grounds.addAll(effect.details()));
         return new Briefing.Line(shown, List.copyOf(grounds), effects);
     }
 

@@ -53,7 +53,7 @@ public final class MicroCloud {
         var effect =
                 Effect.of(Effect.Kind.NOTE, Affected.Type.MEMBER.named(member), "microcloud.remove")
                         .because(afterRemoval(member, answers))
-                        .withGrounds(List.of(Remark.caution("microcloud.separate")));
+                        .withBackground(Remark.caution("microcloud.separate"));
         return manages(image) ? List.of(effect) : List.of();
     }
 
@@ -67,7 +67,7 @@ public final class MicroCloud {
                 Effect.of(Effect.Kind.NOTE, Affected.DATABASE, "microcloud.repair")
                         .because(Phrase.of(advice));
         if (manages(image)) {
-            return List.of(effect.withGrounds(List.of(Remark.caution("microcloud.separate"))));
+            return List.of(effect.withBackground(Remark.caution("microcloud.separate")));
         }
         boolean unknown = !image.isRead() || image.isRestricted();
         return Capabilities.runsUnderMicroCloud(product) && unknown

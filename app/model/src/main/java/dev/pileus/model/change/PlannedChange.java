@@ -22,7 +22,8 @@ public interface PlannedChange {
         return List.of();
     }
 
-    /// Returns what the plan does to users, in any order; does not block.
+    /// Returns what the plan does to users; does not block. [#cautions], [#isDestructive] and
+    /// [#destroys] follow from it.
     ///
     /// @param image the current state, which adds what the plan does not hold, such as whether an
     ///   instance runs; it may lack the plan's subjects
@@ -30,9 +31,16 @@ public interface PlannedChange {
         return List.of();
     }
 
-    /// Returns the warnings to show before the user confirms the plan.
+    /// Returns the effects that the plan's own fields imply. Consent rests on these, so that it
+    /// covers equal plans in any state of the cluster.
+    private List<Effect> inherentEffects() {
+        return effects(ClusterImage.nothing());
+    }
+
+    /// Returns the warnings to show before the user confirms the plan; by default, the grounds of
+    /// its effects. A plan with further warnings returns all, in the order of their display.
     default List<Remark> cautions() {
-        return List.of();
+        return Effect.cautions(inherentEffects());
     }
 
     /// Returns the reasons why the plan cannot run; empty if it can.
@@ -40,14 +48,19 @@ public interface PlannedChange {
         return List.of();
     }
 
-    /// Returns whether the plan loses data irreversibly.
+    /// Returns whether the plan is irreversible, so that it needs a review and has a red button; by
+    /// default, whether an effect loses data.
     default boolean isDestructive() {
-        return false;
+        return inherentEffects().stream()
+                .anyMatch(effect -> effect.kind() == Effect.Kind.DATA_LOST);
     }
 
     /// Returns what loses data, so that the age of its backup can be shown.
     default List<DataIdentity> destroys(ClusterImage image) {
-        return List.of();
+        return effects(image).stream()
+                .flatMap(effect -> effect.destroyed().stream())
+                .distinct()
+                .toList();
     }
 
     /// Returns the text of a check box that must be ticked before the plan can run, if any.

@@ -1,6 +1,5 @@
 package dev.pileus.model.definitions;
 
-import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.Step;
@@ -84,11 +83,6 @@ public record DefinitionDeletion(Map<Entity, Integer> users, StockCommands comma
     @Override
     public List<Effect> effects(ClusterImage image) {
         return plan().effects(image);
-    }
-
-    @Override
-    public List<DataIdentity> destroys(ClusterImage image) {
-        return plan().destroys(image);
     }
 
     @Override

@@ -170,11 +170,6 @@ public record DefinitionPlan(
     }
 
     @Override
-    public boolean isDestructive() {
-        return acknowledgement().isPresent();
-    }
-
-    @Override
     public Optional<Phrase> acknowledgement() {
         var wiped = wanted.wiped();
         return wiped.isEmpty()

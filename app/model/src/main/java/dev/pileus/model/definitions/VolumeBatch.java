@@ -1,6 +1,5 @@
 package dev.pileus.model.definitions;
 
-import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.ClusterImage;
@@ -55,16 +54,6 @@ public record VolumeBatch(VolumeChange.Kind kind, List<VolumeChange> changes) im
     @Override
     public List<Remark> cautions() {
         return changes.stream().flatMap(change -> change.cautions().stream()).toList();
-    }
-
-    @Override
-    public List<DataIdentity> destroys(ClusterImage image) {
-        return changes.stream().flatMap(change -> change.destroys(image).stream()).toList();
-    }
-
-    @Override
-    public boolean isDestructive() {
-        return changes.stream().anyMatch(VolumeChange::isDestructive);
     }
 
     @Override

@@ -147,11 +147,15 @@ public record VolumeChange(
 
     @Override
     public List<Effect> effects(ClusterImage image) {
-        var subject = Affected.of(DataIdentity.of(pool, volume));
+        var data = List.of(DataIdentity.of(pool, volume));
+        var subject = Affected.of(data.getFirst());
         return switch (kind) {
-            case DELETE -> List.of(Effect.deleted(subject));
-            case REVERT -> List.of(Effect.reverted(subject));
-            case FORGET -> List.of(Effect.deleted(Affected.snapshot(volume.name(), target)));
+            case DELETE -> List.of(Effect.deleted(subject).destroying(data));
+            case REVERT -> List.of(Effect.reverted(subject).destroying(data));
+            case FORGET ->
+                    List.of(
+                            Effect.deleted(Affected.snapshot(volume.name(), target))
+                                    .destroying(data));
             case DETACH -> disruption(instance(target), image);
             case MOVE -> RsyncLosses.ofVolume(image, pool, volume).stream().toList();
             case CREATE, ATTACH, RESIZE, SNAPSHOT, COPY -> List.of();
@@ -163,16 +167,6 @@ public record VolumeChange(
         return image.instance(user).filter(Instance::isUp).isPresent()
                 ? List.of(effect.certainIf(false))
                 : List.of();
-    }
-
-    @Override
-    public List<DataIdentity> destroys(ClusterImage image) {
-        return isDestructive() ? List.of(DataIdentity.of(pool, volume)) : List.of();
-    }
-
-    @Override
-    public boolean isDestructive() {
-        return kind == Kind.DELETE || kind.isOfSnapshot();
     }
 
     @Override

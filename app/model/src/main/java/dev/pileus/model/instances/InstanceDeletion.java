@@ -4,7 +4,6 @@ import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.client.ClientException;
 import dev.pileus.model.change.Affected;
-import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
@@ -70,29 +69,28 @@ public record InstanceDeletion(List<Doomed> instances, StockCommands commands) i
     }
 
     @Override
-    public List<Remark> cautions() {
-        return instances.stream()
-                .filter(instance -> !instance.volumes().isEmpty())
-                .map(instance ->
-                        Remark.danger(
-                                "instances.delete.dependent",
-                                instance.key().title(),
-                                String.join(", ", instance.volumes()),
-                                instance.volumes().size()))
-                .toList();
-    }
-
-    @Override
     public List<Effect> effects(ClusterImage image) {
         var effects = new ArrayList<Effect>();
         for (var instance : instances) {
-            effects.add(Effect.deleted(Affected.of(instance.key())));
-            for (var volume : instance.volumes()) {
-                effects.add(
-                        Effect.deleted(Affected.Type.VOLUME.named(volume)).withGrounds(cautions()));
-            }
+            effects.add(
+                    Effect.deleted(Affected.of(instance.key())).destroying(instance.key(), image));
+            effects.addAll(lostVolumes(instance));
         }
         return effects;
+    }
+
+    private static List<Effect> lostVolumes(Doomed instance) {
+        var volumes = instance.volumes();
+        var caution =
+                Remark.danger(
+                        "instances.delete.dependent",
+                        instance.key().title(),
+                        String.join(", ", volumes),
+                        volumes.size());
+        return volumes.stream()
+                .map(Affected.Type.VOLUME::named)
+                .map(volume -> Effect.deleted(volume).withGrounds(List.of(caution)))
+                .toList();
     }
 
     @Override
@@ -123,16 +121,6 @@ public record InstanceDeletion(List<Doomed> instances, StockCommands commands) i
     @Override
     public List<Object> arguments() {
         return List.of(instances.getFirst().key().title(), instances.size());
-    }
-
-    @Override
-    public List<DataIdentity> destroys(ClusterImage image) {
-        return DataIdentity.of(instances.stream().map(Doomed::key).toList(), image);
-    }
-
-    @Override
-    public boolean isDestructive() {
-        return true;
     }
 
     @Override

@@ -5,7 +5,6 @@ import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.api.InstanceSnapshot.NewSnapshot;
 import dev.pileus.api.InstanceUpdate;
 import dev.pileus.model.change.Affected;
-import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.PlacementKeys;
 import dev.pileus.model.change.StepContext;
@@ -108,7 +107,7 @@ public record InstanceEdit(
         }
         var effects = new ArrayList<Effect>();
         for (var key : instances) {
-            effects.add(loss(Affected.of(key)));
+            effects.add(loss(Affected.of(key)).destroying(key, image));
             if (kind == Kind.REVERT && image.instance(key).filter(Instance::isUp).isPresent()) {
                 effects.add(Effect.restarts(Affected.of(key)));
             }
@@ -122,29 +121,10 @@ public record InstanceEdit(
                 kind == Kind.REVERT
                         ? Effect.reverted(owner)
                         : Effect.deleted(Affected.snapshot(owner.name(), name));
-        return loss.withGrounds(cautions());
-    }
-
-    @Override
-    public List<DataIdentity> destroys(ClusterImage image) {
-        return kind.losesData() ? DataIdentity.of(instances, image) : List.of();
-    }
-
-    @Override
-    public boolean isDestructive() {
-        return kind.losesData();
-    }
-
-    @Override
-    public List<Remark> cautions() {
-        return volumes.isEmpty()
-                ? List.of()
-                : List.of(
-                        Remark.danger(
-                                key() + "dependent",
-                                name,
-                                String.join(", ", volumes),
-                                volumes.size()));
+        var caution =
+                Remark.danger(
+                        key() + "dependent", name, String.join(", ", volumes), volumes.size());
+        return volumes.isEmpty() ? loss : loss.withGrounds(List.of(caution));
     }
 
     @Override

@@ -5,7 +5,6 @@ import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.api.StatusCode;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.Affected;
-import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
@@ -125,18 +124,18 @@ public record PowerChange(
         var effects = new ArrayList<Effect>();
         for (var instance : instances) {
             if (!failing.contains(Affected.of(instance))) {
-                effect(instance).ifPresent(effects::add);
+                effect(instance, image).ifPresent(effects::add);
             }
         }
         effects.addAll(failures);
         return effects;
     }
 
-    private Optional<Effect> effect(InstanceKey instance) {
+    private Optional<Effect> effect(InstanceKey instance, ClusterImage image) {
         var subject = Affected.of(instance);
         if (deleted.contains(instance.title())) {
-            return Optional.of(
-                    Effect.deleted(subject).because(Phrase.of("instances.effect.ephemeral")));
+            var loss = Effect.deleted(subject).destroying(instance, image);
+            return Optional.of(loss.because(Phrase.of("instances.effect.ephemeral")));
         }
         Optional<Effect> outage =
                 switch (power) {
@@ -163,17 +162,6 @@ public record PowerChange(
         return StartForecast.failedStarts(image, present).stream()
                 .flatMap(risk -> converter.of(risk).stream())
                 .toList();
-    }
-
-    @Override
-    public List<DataIdentity> destroys(ClusterImage image) {
-        return DataIdentity.of(
-                instances.stream().filter(key -> deleted.contains(key.title())).toList(), image);
-    }
-
-    @Override
-    public boolean isDestructive() {
-        return !deleted.isEmpty();
     }
 
     @Override

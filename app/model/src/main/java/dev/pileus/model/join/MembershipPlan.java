@@ -2,7 +2,6 @@ package dev.pileus.model.join;
 
 import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.Affecting;
-import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.Identifying;
 import dev.pileus.model.change.Outcome;
@@ -176,6 +175,7 @@ public record MembershipPlan(
                             ? Effect.of(Effect.Kind.DATA_LOST, subject, "joining.effect.restored")
                                     .because(Phrase.of("joining.effect.source", data.source()))
                             : Effect.of(Effect.Kind.DATA_LOST, subject, "effect.lost")
+                                    .destroying(data.item().identity().stream().toList())
                                     .because(
                                             Phrase.of(
                                                     usesBackups()
@@ -189,19 +189,6 @@ public record MembershipPlan(
         return data.starts() && !replaces()
                 ? Optional.of(Effect.restarts(subject))
                 : Optional.empty();
-    }
-
-    @Override
-    public List<DataIdentity> destroys(ClusterImage image) {
-        return data().stream()
-                .filter(data -> data.origin() == Origin.NOWHERE)
-                .flatMap(data -> data.item().identity().stream())
-                .toList();
-    }
-
-    @Override
-    public boolean isDestructive() {
-        return !erased().isEmpty() || data().stream().anyMatch(DataReturn::losesData);
     }
 
     @Override

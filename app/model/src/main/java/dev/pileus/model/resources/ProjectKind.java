@@ -4,6 +4,8 @@ import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Project;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.DataIdentity;
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
@@ -88,5 +90,11 @@ public final class ProjectKind extends EntityKind<Entity.Project, Project, Confi
     @Override
     public List<Doubt> doubts(Entity.Project subject, ClusterImage image) {
         return List.of();
+    }
+
+    @Override
+    public List<Effect> effectsOfDeletion(Subject subject, ClusterImage image) {
+        var project = DataIdentity.project(subject.name());
+        return List.of(Effect.deletedDefinition(subject.name()).destroying(List.of(project)));
     }
 }

@@ -4,6 +4,7 @@ import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.Instance;
 import dev.pileus.api.StoragePool;
 import dev.pileus.model.change.Affected;
+import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.cluster.ClusterImage;
@@ -80,6 +81,8 @@ public final class StoragePoolKind extends EntityKind<Entity.StoragePool, Storag
 
     @Override
     public List<Effect> effectsOfDeletion(Subject subject, ClusterImage image) {
-        return List.of(Effect.remains(Affected.Type.POOL.named(subject.name())));
+        var pool = DataIdentity.pool(subject.name());
+        return List.of(
+                Effect.remains(Affected.Type.POOL.named(subject.name())).destroying(List.of(pool)));
     }
 }

@@ -5,6 +5,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.model.backup.restore.ImportLimits;
 import dev.pileus.model.backup.restore.TargetCheck;
 import dev.pileus.model.change.Affected;
+import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.PlacementKeys;
 import dev.pileus.model.cluster.ClusterImage;
@@ -21,6 +22,7 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.transfer.TransferOptions.Kind;
 import dev.pileus.model.transfer.TransferOptions.Mode;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.stream.Stream;
@@ -108,7 +110,7 @@ final class TransferChecks {
 
         if (survey.mode() != Mode.ARCHIVE && survey.serversLoseMetadata()) {
             found.warn(
-                    RsyncLosses.of(Affected.Type.INSTANCE.named(title)),
+                    RsyncLosses.unexplained(Affected.Type.INSTANCE.named(title)),
                     Remark.caution("transfer.move.rsync"));
         }
         found.refuseIf(
@@ -138,16 +140,23 @@ final class TransferChecks {
                                         : "transfer.keep.consent",
                                 title));
         found.warnOfAny(survey.original().backups(), "copies.backups");
-        found.effects()
-                .add(
-                        Effect.of(
-                                Effect.Kind.NOTE,
-                                Affected.Type.INSTANCE.named(title),
-                                "transfer.effect.moves"));
+        var moves =
+                Effect.of(
+                        Effect.Kind.NOTE,
+                        Affected.Type.INSTANCE.named(title),
+                        "transfer.effect.moves");
+        found.effects().add(survey.deletes() ? moves.destroying(deletedData()) : moves);
         if (survey.deletes()) {
             found.deletes(Affected.Type.BACKUP, title, survey.original().backups());
         }
         checkVolumes();
+    }
+
+    private List<DataIdentity> deletedData() {
+        var data = new ArrayList<>(List.of(DataIdentity.of(instance)));
+        survey.deletedVolumes()
+                .forEach(deleted -> data.add(DataIdentity.of(deleted.pool(), deleted.volume())));
+        return data;
     }
 
     private void checkVolumes() {

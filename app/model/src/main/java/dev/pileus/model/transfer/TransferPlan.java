@@ -1,7 +1,6 @@
 package dev.pileus.model.transfer;
 
 import dev.pileus.model.change.Affecting;
-import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanRunner;
@@ -56,16 +55,6 @@ public record TransferPlan(
     @Override
     public boolean isDestructive() {
         return survey.moves() || survey.earlier().isPresent();
-    }
-
-    @Override
-    public List<DataIdentity> destroys(ClusterImage image) {
-        var volumes =
-                survey.deletedVolumes().stream()
-                        .map(one -> DataIdentity.of(one.pool(), one.volume()));
-        return survey.deletes()
-                ? Stream.concat(Stream.of(DataIdentity.of(survey.instance())), volumes).toList()
-                : List.of();
     }
 
     @Override

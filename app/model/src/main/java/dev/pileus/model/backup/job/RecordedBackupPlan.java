@@ -45,6 +45,12 @@ public record RecordedBackupPlan(
         return effects;
     }
 
+    /// Returns false although old backups may go, since that is what the retention policy asks for.
+    @Override
+    public boolean isDestructive() {
+        return false;
+    }
+
     @Override
     public PlanSheet sheet(Messages messages) {
         return backup.preview()

@@ -175,11 +175,6 @@ record PutBackPlan(
     }
 
     @Override
-    public boolean isDestructive() {
-        return count(Action.OVERWRITE) > 0;
-    }
-
-    @Override
     public Remark result() {
         return leftOut()
                 .map(names ->

@@ -56,7 +56,6 @@ final class CopyDraft {
             planner.accept(one);
         });
         return new CopyPlan(
-                instance,
                 key,
                 arguments,
                 steps,
@@ -92,7 +91,8 @@ final class CopyDraft {
     }
 
     void loses(List<Effect> losses, Remark what, Phrase consent) {
-        losses.forEach(loss -> effects.add(loss.withGrounds(List.of(what))));
+        losses.forEach(
+                loss -> effects.add(loss.withGrounds(List.of(what)).destroying(instance, cluster)));
         cautions.addFirst(what);
         acknowledgement = Optional.of(consent);
     }
@@ -135,8 +135,7 @@ final class CopyDraft {
         refuseIf(runs && found.ephemeral(), "copies.ephemeral", instance.title());
         if (runs) {
             var stops = Remark.caution("copies.stops", instance.title());
-            add(stops);
-            effects.add(Effect.restarts(Affected.of(instance)).withGrounds(List.of(stops)));
+            affects(Effect.restarts(Affected.of(instance)).withGrounds(List.of(stops)));
         }
         var power = runs ? OfflineTask.Power.WILL_STOP : OfflineTask.Power.IS_STOPPED;
         var action = Phrase.of(key + "run");
@@ -168,7 +167,9 @@ final class CopyDraft {
                         new OfflineTask.Start(started)));
     }
 
+    /// Adds an effect, and its grounds as cautions.
     void affects(Effect effect) {
         effects.add(effect);
+        cautions.addAll(effect.grounds());
     }
 }

@@ -1,11 +1,9 @@
 package dev.pileus.model.instances.copies;
 
 import dev.pileus.model.change.Affecting;
-import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.List;
@@ -15,7 +13,6 @@ import java.util.Optional;
 ///
 /// @param acknowledgement present exactly if data will be lost
 public record CopyPlan(
-        InstanceKey instance,
         String key,
         List<Object> arguments,
         List<Step> steps,
@@ -34,16 +31,6 @@ public record CopyPlan(
     @Override
     public List<Effect> effects(ClusterImage image) {
         return stated;
-    }
-
-    @Override
-    public List<DataIdentity> destroys(ClusterImage image) {
-        return isDestructive() ? DataIdentity.of(List.of(instance), image) : List.of();
-    }
-
-    @Override
-    public boolean isDestructive() {
-        return acknowledgement.isPresent();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.pileus.model.instances.move;
 
-import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.StepPlan;
@@ -308,21 +307,6 @@ public record InstanceMove(
                                 "members.move.rescue.acknowledgement",
                                 String.join(", ", sources),
                                 sources.size()));
-    }
-
-    @Override
-    public List<DataIdentity> destroys(ClusterImage image) {
-        return DataIdentity.of(
-                moves.stream()
-                        .filter(move -> move.manner().isRescue())
-                        .map(Move::instance)
-                        .toList(),
-                image);
-    }
-
-    @Override
-    public boolean isDestructive() {
-        return acknowledgement().isPresent();
     }
 
     @Override

@@ -34,7 +34,10 @@ record InstanceMoveTask(Move move, List<Remark> cautions)
         var effects = new ArrayList<Effect>();
         var converter = new RiskEffects(Effect.Kind.DOWN, Set.of());
         var risks =
-                warned().risks().stream().filter(risk -> risk.instances().contains(key)).toList();
+                move.warned().risks().stream()
+                        .filter(risk -> risk.instances().contains(key))
+                        .filter(risk -> cautions.contains(risk.remark()))
+                        .toList();
         // A risk of several instances is stated by the move of the first.
         risks.stream()
                 .filter(risk -> risk.instances().getFirst().equals(key))
@@ -44,6 +47,7 @@ record InstanceMoveTask(Move move, List<Remark> cautions)
             effects.add(
                     Effect.of(Effect.Kind.DATA_LOST, Affected.of(key), "plan.effect.corrupted")
                             .certainIf(false)
+                            .destroying(key, image)
                             .because(Phrase.of("plan.effect.why.rescue", move.from())));
             if (move.manner() == Manner.RESCUED) {
                 effects.add(Effect.stopped(Affected.of(key)).because(move.pause()));

@@ -12,7 +12,6 @@ import dev.pileus.model.cluster.ties.RootDisks;
 import dev.pileus.model.forecast.Destination;
 import dev.pileus.model.forecast.InstanceForecast;
 import dev.pileus.model.text.Remark;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -71,8 +70,11 @@ public final class RsyncLosses {
 
     /// Returns the effect on a container or volume that is known to be sent with rsync.
     public static Effect of(Affected subject) {
-        return Effect.of(Effect.Kind.DATA_CHANGED, subject, "plan.effect.rsync")
-                .certainIf(false)
-                .withGrounds(List.of(Remark.caution("plan.effect.rsync.why")));
+        return unexplained(subject).withBackground(Remark.caution("plan.effect.rsync.why"));
+    }
+
+    /// Returns that effect for a plan with its own explanation.
+    public static Effect unexplained(Affected subject) {
+        return Effect.of(Effect.Kind.DATA_CHANGED, subject, "plan.effect.rsync").certainIf(false);
     }
 }

@@ -32,7 +32,8 @@ import java.util.function.Consumer;
 /// stored placement. The wizard shows it in place of the plan dialog.
 ///
 /// @param name the name of the new member
-record JoinPlan(String key, String name, Task task, List<Remark> obstacles, boolean isDestructive)
+/// @param clears whether the server loses what it holds
+record JoinPlan(String key, String name, Task task, List<Remark> obstacles, boolean clears)
         implements StepPlan, Affecting {
     /// Plans to issue a join token and to store the new member's failure domain and groups. An
     /// older token for the same name becomes invalid.
@@ -99,7 +100,7 @@ record JoinPlan(String key, String name, Task task, List<Remark> obstacles, bool
     @Override
     public List<Effect> effects(ClusterImage image) {
         var server = Affected.Type.MEMBER.named(name);
-        return isDestructive
+        return clears
                 ? List.of(Effect.of(Effect.Kind.DATA_LOST, server, "join.effect.cleared"))
                 : List.of();
     }

@@ -1,6 +1,5 @@
 package dev.pileus.model.resources.edits;
 
-import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.StepContext;
@@ -113,18 +112,6 @@ public record ResourceDeletion(
                     .ifPresent(kind -> effects.addAll(kind.effectsOfDeletion(subject, image)));
         }
         return effects;
-    }
-
-    @Override
-    public List<DataIdentity> destroys(ClusterImage image) {
-        return subjects()
-                .flatMap(subject ->
-                        switch (subject) {
-                            case Entity.StoragePool(var name) -> Stream.of(DataIdentity.pool(name));
-                            case Entity.Project(var name) -> Stream.of(DataIdentity.project(name));
-                            default -> Stream.<DataIdentity>empty();
-                        })
-                .toList();
     }
 
     @Override
