@@ -25,6 +25,9 @@ import org.yaml.snakeyaml.events.ScalarEvent;
 import org.yaml.snakeyaml.parser.Parser;
 
 /// Builds the [YamlNode] tree of one YAML document from SnakeYAML's parser events.
+///
+/// Does not use the library's composer, which builds the whole tree before its size can be checked:
+/// a list of 4 MiB exhausts the daemon's heap. Its limit counts aliases, not what they expand to.
 final class NodeBuilder {
     private static final int MAX_DEPTH = 50;
 

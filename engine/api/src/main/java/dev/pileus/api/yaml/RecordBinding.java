@@ -19,6 +19,9 @@ import tools.jackson.databind.JavaType;
 
 /// Converts YAML nodes to Java records. The type of a record component decides how its scalar is
 /// read.
+///
+/// Checks keys and values here, and lets Jackson only create the record. Jackson would report an
+/// unknown key after the faults that follow it, and tracing its errors to lines takes more code.
 final class RecordBinding {
     private static final Pattern CAPITAL = Pattern.compile("[A-Z]");
 

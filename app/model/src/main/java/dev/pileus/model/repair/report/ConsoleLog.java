@@ -19,6 +19,9 @@ import java.util.stream.IntStream;
 /// The log file of one console, which holds no secrets and is private to the user. Consoles that
 /// run at once lock different files. A full file is copied and emptied, since Windows cannot rename
 /// it while a viewer has it open. Thread-safe.
+///
+/// Does not use Logback's rolling appender, which renames the file and lets it grow without a limit
+/// if that fails. It also takes a `%` in the folder's path for a pattern.
 public final class ConsoleLog implements AutoCloseable {
     static final int MOST_CONSOLES = 8;
     static final int FILE_BYTES = 1 << 20;
