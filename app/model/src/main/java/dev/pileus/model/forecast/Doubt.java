@@ -11,9 +11,9 @@ import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.Reachability;
 import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.cluster.UnreadPart.Part;
+import dev.pileus.model.hosts.services.HostService;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -65,16 +65,12 @@ public sealed interface Doubt {
         }
     }
 
-    /// Returns the doubt whether Ceph survives the loss of these members; empty if none takes part
-    /// in a Pileus-managed Ceph cluster.
-    static Optional<Doubt> aboutCeph(ClusterImage image, Collection<String> members) {
-        var marked =
-                members.stream()
-                        .filter(name ->
-                                image.member(name).filter(MemberImage::hasManagedCeph).isPresent())
-                        .sorted()
-                        .toList();
-        return marked.isEmpty() ? Optional.empty() : Optional.of(new CephUnasked(marked));
+    /// A service on the members' hosts has not said that it works without them.
+    record NoConsent(HostService service) implements Doubt {}
+
+    /// Returns whether the doubt is the objection of a [HostService].
+    default boolean concernsService() {
+        return this instanceof NoConsent || this instanceof CephUnasked;
     }
 
     /// Returns why the member list cannot be trusted, which makes the quorum unknown: it is

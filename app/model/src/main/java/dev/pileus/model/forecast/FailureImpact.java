@@ -48,30 +48,6 @@ public record FailureImpact(
         doubts = List.copyOf(doubts);
     }
 
-    /// Creates an impact whose effects are known for certain.
-    public FailureImpact(
-            int votes,
-            Quorum before,
-            Quorum after,
-            List<InstanceKey> instances,
-            int stopped,
-            int shared,
-            List<Image> images,
-            boolean imagesKnown,
-            int healing) {
-        this(
-                votes,
-                before,
-                after,
-                instances,
-                stopped,
-                shared,
-                images,
-                imagesKnown,
-                healing,
-                List.of());
-    }
-
     /// Predicts the effects of losing the named members.
     public static FailureImpact of(ClusterImage image, Collection<String> failing) {
         var members = new HashSet<>(failing);
@@ -139,6 +115,22 @@ public record FailureImpact(
                 image.definitions().tellsHolders(),
                 healing(image),
                 doubts);
+    }
+
+    /// Returns this impact without the doubts about the services on the hosts.
+    public FailureImpact withoutServices() {
+        var others = doubts.stream().filter(doubt -> !doubt.concernsService()).toList();
+        return new FailureImpact(
+                votes,
+                before,
+                after,
+                instances,
+                stopped,
+                shared,
+                images,
+                imagesKnown,
+                healing,
+                others);
     }
 
     /// Returns the number of instances on the failing members.

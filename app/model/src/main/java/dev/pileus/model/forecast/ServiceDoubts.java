@@ -1,8 +1,6 @@
 package dev.pileus.model.forecast;
 
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.Trouble;
-import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.hosts.services.HostService;
 import dev.pileus.model.hosts.services.HostServices;
@@ -10,10 +8,9 @@ import dev.pileus.model.hosts.services.ServiceAnswer;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Expresses the objections of [HostServices] as cases of the released [Doubt].
+/// Expresses the objections of [HostServices] as [Doubt]s.
 public final class ServiceDoubts {
     private ServiceDoubts() {}
 
@@ -33,12 +30,12 @@ public final class ServiceDoubts {
     public static List<Doubt> of(
             Map<HostService, ServiceAnswer> answers, List<String> inManagedCeph) {
         return answers.entrySet().stream()
-                .filter(one -> !one.getValue().isYes())
-                .map(one ->
-                        one.getKey().equals(HostServices.MANAGED_CEPH)
-                                        && one.getValue().at().isEmpty()
+                .filter(entry -> !entry.getValue().isYes())
+                .<Doubt>map(entry ->
+                        entry.getKey().equals(HostServices.MANAGED_CEPH)
+                                        && entry.getValue().at().isEmpty()
                                 ? new Doubt.CephUnasked(inManagedCeph)
-                                : doubt(one.getKey()))
+                                : new Doubt.NoConsent(entry.getKey()))
                 .toList();
     }
 
@@ -47,19 +44,5 @@ public final class ServiceDoubts {
         return Stream.of(Part.POOLS, Part.NETWORKS)
                 .flatMap(list -> Doubt.about(image, list).stream())
                 .toList();
-    }
-
-    /// Returns the service for which a doubt stands; empty for any other doubt.
-    public static Optional<HostService> service(Doubt doubt) {
-        return doubt instanceof Doubt.CephUnasked
-                ? Optional.of(HostServices.MANAGED_CEPH)
-                : Stream.concat(HostServices.ALL.stream(), Stream.of(HostServices.DAEMON_START))
-                        .filter(one -> doubt(one).equals(doubt))
-                        .findFirst();
-    }
-
-    private static Doubt doubt(HostService service) {
-        var trouble = new Trouble.NoAnswer("No consent from " + service.id());
-        return new Doubt.Unread(new UnreadPart(service.part(), trouble));
     }
 }

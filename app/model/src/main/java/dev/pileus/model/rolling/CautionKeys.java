@@ -70,6 +70,7 @@ final class CautionKeys {
                             .formatted(unread.part(), unread.reason());
             case Doubt.InstanceStates(var instances) ->
                     "InstanceStates[instances=%s]".formatted(keys(instances));
+            case Doubt.NoConsent(var service) -> "NoConsent[service=%s]".formatted(service.id());
             case Doubt.CephUnasked(var members) -> "CephUnasked[members=%s]".formatted(members);
         };
     }

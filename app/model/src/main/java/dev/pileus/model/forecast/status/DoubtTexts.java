@@ -4,7 +4,6 @@ import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.forecast.Doubt;
-import dev.pileus.model.forecast.ServiceDoubts;
 import dev.pileus.model.forecast.maintenance.ReleasedForecasts;
 import dev.pileus.model.text.OversizeTexts;
 import dev.pileus.model.text.Phrase;
@@ -38,11 +37,10 @@ public final class DoubtTexts {
             case Doubt.Restricted() -> Phrase.of("status.doubt.restricted");
             case Doubt.Pending(var part) -> Phrase.of("status.doubt.pending", name(part));
             case Doubt.Unread(var part) ->
-                    ServiceDoubts.service(doubt)
-                            .map(service -> Phrase.of("services.unconfirmed", service.title()))
-                            .or(() ->
-                                    ReleasedForecasts.remark(List.of(doubt)).map(Remark::sentences))
+                    ReleasedForecasts.remark(List.of(doubt))
+                            .map(Remark::sentences)
                             .orElseGet(() -> unread(part));
+            case Doubt.NoConsent(var service) -> Phrase.of("services.unconfirmed", service.title());
             case Doubt.CephUnasked(var members) ->
                     Phrase.of("status.doubt.ceph", Phrase.firstOf(members, MOST, ", "));
             case Doubt.InstanceStates(var instances) ->

@@ -5,7 +5,6 @@ import dev.pileus.api.StatusCode;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.state.ApartRules;
 import dev.pileus.model.forecast.FailureImpact;
-import dev.pileus.model.forecast.ServiceDoubts;
 import dev.pileus.model.hosts.services.HostServices;
 import dev.pileus.model.hosts.services.ServiceAnswer;
 import dev.pileus.model.text.Phrase;
@@ -23,20 +22,7 @@ public record WhatIf(Tone tone, List<Phrase> lines) {
     private static final int NAMED = 20;
 
     public static WhatIf of(ClusterImage image, Collection<String> failing, FailureImpact impact) {
-        var rest =
-                new FailureImpact(
-                        impact.votes(),
-                        impact.before(),
-                        impact.after(),
-                        impact.instances(),
-                        impact.stopped(),
-                        impact.shared(),
-                        impact.images(),
-                        impact.imagesKnown(),
-                        impact.healing(),
-                        impact.doubts().stream()
-                                .filter(doubt -> ServiceDoubts.service(doubt).isEmpty())
-                                .toList());
+        var rest = impact.withoutServices();
         var lines = new ArrayList<>(FailureTexts.lines(rest));
         var objections = HostServices.objections(image, failing).values();
         var outages =
