@@ -8,9 +8,14 @@ import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.Task;
+import dev.pileus.model.change.power.InstanceStop;
+import dev.pileus.model.change.power.MarkedStop;
+import dev.pileus.model.change.power.MarkedStop.Purpose;
+import dev.pileus.model.change.power.PauseMark.Work;
 import dev.pileus.model.change.readback.ReadBack;
 import dev.pileus.model.change.readback.ResultReport;
 import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.state.ShutdownLimit;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -33,6 +38,7 @@ import java.util.stream.Stream;
 final class TransferRun {
 
     private static final Duration TIMEOUT = Duration.ofHours(6);
+    private static final Purpose PURPOSE = Purpose.of(Work.TRANSFER);
 
     private final TransferSurvey survey;
     private final ServerApi source;
@@ -116,17 +122,13 @@ final class TransferRun {
         return new Outcome(false, remarks, outcome.states(), Optional.empty());
     }
 
-    private TransferPower power(StepContext context) {
-        return new TransferPower(context, survey.key(), context.withServer(target), copy);
-    }
-
     void run(Stage stage, StepContext context) {
-        var power = power(context);
+        var original = new MarkedStop(context, survey.key());
         switch (stage) {
             case SET_ASIDE -> survey.replaced().orElseThrow().requireAsPlanned(target);
             case STOP -> {
                 requireAsPlanned(true);
-                power.markOriginal(sent.instance());
+                original.mark(sent.instance(), PURPOSE);
             }
             case SEND -> requireAsPlanned(survey.instance().isRunning() && !survey.moves());
             case VERIFY -> {}
@@ -141,13 +143,13 @@ final class TransferRun {
         begun.add(stage);
         switch (stage) {
             case SET_ASIDE -> survey.replaced().orElseThrow().setAside(context.withServer(target));
-            case STOP -> power.stopOriginal(sent.instance());
+            case STOP -> InstanceStop.shutDown(context, ShutdownLimit.forDiskWork(sent.instance()));
             case SEND -> send(context);
             case VERIFY -> verify(context);
             case DISCARD -> survey.replaced().orElseThrow().delete(context.withServer(target));
             case START -> {
                 releaseCopy(context);
-                power.startCopy();
+                original.handOver(new MarkedStop(context.withServer(target), copy), PURPOSE);
             }
             case DELETE -> delete(context);
         }
@@ -329,29 +331,45 @@ final class TransferRun {
                     Remark.caution(
                             "transfer.left.takenOver", survey.originalTitle(), survey.copyTitle()));
         }
-        var power = power(afterSteps);
-        if (custody == Custody.PASSING && !power.stopCopy()) {
-            power.removeMark();
+        var original = new MarkedStop(afterSteps, survey.key());
+        if (custody == Custody.PASSING && !stopCopy()) {
+            original.removeMark();
             return List.of(
                     Remark.danger(
                             "transfer.left.mayRun", survey.originalTitle(), survey.copyTitle()));
         }
         var left = new ArrayList<Remark>();
         if (custody == Custody.NEITHER) {
-            power.removeMark();
+            original.removeMark();
             left.add(
                     Remark.danger(
                             "transfer.left.held", survey.originalTitle(), survey.copyTitle()));
         } else {
-            left.add(restoreOriginal());
-            power.endMark();
+            left.add(restoreOriginal(original));
+            original.endMark();
             left.add(leftOnTarget());
         }
         left.addAll(data.leftOnTarget());
         return left;
     }
 
-    private Remark restoreOriginal() {
+    /// Returns whether the copy is known to be stopped and held; both have the same addresses.
+    private boolean stopCopy() {
+        var there = afterSteps.withServer(target);
+        try {
+            var now = InstanceReading.find(target, copy);
+            if (now.isPresent() && !now.get().isStopped()) {
+                // A guest that is still booting ignores the request to shut down.
+                InstanceStop.force(there, copy);
+            }
+            now.ifPresent(_ -> AutostartHold.apply(there, copy, AutostartHold::held));
+            return true;
+        } catch (ClientException | FailedException unknown) {
+            return false;
+        }
+    }
+
+    private Remark restoreOriginal(MarkedStop original) {
         var title = survey.originalTitle();
         try {
             if (survey.moves()
@@ -361,7 +379,7 @@ final class TransferRun {
             }
             if (begun.contains(Stage.STOP)
                     && !InstanceReading.read(source, survey.key()).instance().isUp()) {
-                power(afterSteps).startOriginal();
+                original.start();
                 return Remark.neutral("transfer.left.restarted", title);
             }
             return begun.contains(Stage.STOP) && !completed.contains(Stage.STOP)

@@ -63,7 +63,7 @@ public final class Interruptions implements AutoCloseable {
                 && PauseMark.of(instance).map(mark -> isRecoverable(mark, instance)).orElse(true);
     }
 
-    /// Leaves an instance that other work has stopped to the user; see `StopMarks`.
+    /// Leaves an instance that other work has stopped to the user; see `MarkedStop`.
     private boolean isRecoverable(PauseMark mark, Instance instance) {
         return mark.isAbandoned(time.instant()) && (mark.isOfBackup() || !mark.holds(instance));
     }

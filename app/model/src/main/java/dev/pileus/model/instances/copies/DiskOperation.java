@@ -4,6 +4,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepContext;
+import dev.pileus.model.change.power.MarkedStop.Purpose;
 import dev.pileus.model.change.power.PauseMark.Work;
 import dev.pileus.model.change.power.StopMarks;
 import dev.pileus.model.change.readback.Postcondition;
@@ -17,10 +18,10 @@ interface DiskOperation {
     /// @throws StepPlan.FailedException if the operation would fail, or do more than was shown
     void check(ServerApi server, Instance now);
 
-    /// Marks the instance before it is stopped for this operation.
-    default void mark(StepContext context, Instance now) {
-        StopMarks.set(context, now, Work.DISK);
-    }
+    /// Returns what the mark says while the instance is stopped for this operation.
+    default Purpose purpose() {
+return Purpose.of(Work.DISK);
+}
 
     Accepted begin(ServerApi server, InstanceKey instance);
 

@@ -9,6 +9,8 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.Task;
 import dev.pileus.model.change.expected.ExpectedInstance;
 import dev.pileus.model.change.power.InstanceStop;
+import dev.pileus.model.change.power.MarkedStop;
+import dev.pileus.model.change.power.MarkedStop.Setback;
 import dev.pileus.model.change.power.StopMarks;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
@@ -53,7 +55,7 @@ record OfflineTask(
     record Start(InstanceKey instance) implements Task, Expecting {
         @Override
         public void run(StepContext context) {
-            start(context, instance);
+            new MarkedStop(context, instance).start();
         }
 
         @Override
@@ -73,21 +75,26 @@ record OfflineTask(
         }
         operation.check(server, now);
         if (stops) {
-            stop(context, now);
+            var setback =
+                    new MarkedStop(context, instance)
+                            .stopFor(now, operation.purpose(), ShutdownLimit.forDiskWork(now), () -> operate(context));
+            if (setback.isPresent()) {
+                throw failure(setback.get());
+            }
+            return;
         }
         try {
-            if (context.isStopped()) {
-                throw new FailedException(Phrase.of("plan.stopped"));
-            }
-            var accepted = operation.begin(server, instance);
-            context.finishWithProgress(accepted, TIMEOUT);
+            operate(context);
         } catch (ClientException | FailedException failure) {
-            // A start during a move would write to the disk that the server is about to delete.
-            if (OperationWatch.mayHaveTakenEffect(failure)) {
-                throw failed(stops ? "copies.unknown.stopped" : "copies.unknown", failure);
-            }
-            throw stops ? startAgain(context, failure) : failure;
+            throw OperationWatch.mayHaveTakenEffect(failure) ? failed("copies.unknown", failure) : failure;
         }
+    }
+
+    private void operate(StepContext context) {
+        if (context.isStopped()) {
+            throw new FailedException(Phrase.of("plan.stopped"));
+        }
+        context.finishWithProgress(operation.begin(context.server(), instance), TIMEOUT);
     }
 
     /// Returns the failure for an instance that no longer is what the plan has shown.
@@ -95,25 +102,15 @@ record OfflineTask(
         return new FailedException(Phrase.of("copies.changed", now.name()));
     }
 
-    private void stop(StepContext context, Instance now) {
-        operation.mark(context, now);
-        try {
-            InstanceStop.shutDown(context, ShutdownLimit.forDiskWork(now));
-        } catch (ClientException | FailedException failure) {
-            StopMarks.end(context.server(), instance);
-            throw failed("copies.notStopped", failure);
-        }
-    }
-
-    /// Starts the instance even if the user has cancelled, and returns the exception to throw.
-    private RuntimeException startAgain(StepContext context, RuntimeException failure) {
-        try {
-            start(context.uncancellable(), instance);
-            return failed("copies.startedAgain", failure);
-        } catch (ClientException | FailedException stopped) {
-            failure.addSuppressed(stopped);
-            return failed("copies.leftStopped", failure);
-        }
+    private FailedException failure(Setback setback) {
+        var key =
+                switch (setback.left()) {
+                    case NOT_STOPPED -> "copies.notStopped";
+                    case KEPT_STOPPED -> "copies.unknown.stopped";
+                    case STARTED_AGAIN -> "copies.startedAgain";
+                    case START_FAILED, START_UNKNOWN -> "copies.leftStopped";
+                };
+        return failed(key, setback.cause());
     }
 
     private FailedException failed(String key, RuntimeException cause) {
@@ -122,18 +119,6 @@ record OfflineTask(
                         Phrase.of(key, instance.title()), FailedException.wordsOf(cause));
         failure.initCause(cause);
         return failure;
-    }
-
-    private static void start(StepContext context, InstanceKey instance) {
-        var server = context.server();
-        var change = new InstanceStateChange("start", 0, false, false);
-        try {
-            context.finish(
-                    server.instances().change(instance.project(), instance.name(), change),
-                    TIMEOUT);
-        } finally {
-            StopMarks.end(server, instance);
-        }
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.pileus.api.StoragePool;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepContext;
+import dev.pileus.model.change.power.MarkedStop.Purpose;
 import dev.pileus.model.change.power.PauseMark.Work;
 import dev.pileus.model.change.power.StopMarks;
 import dev.pileus.model.change.readback.Postcondition;
@@ -110,9 +111,9 @@ public record PoolMove(String pool, MoveLosses losses) implements DiskOperation 
     }
 
     @Override
-    public void mark(StepContext context, Instance now) {
-        StopMarks.set(context, now, Work.MOVE);
-    }
+    public Purpose purpose() {
+return Purpose.of(Work.MOVE);
+}
 
     @Override
     public Accepted begin(ServerApi server, InstanceKey instance) {

@@ -6,6 +6,7 @@ import dev.pileus.api.Project;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepContext;
+import dev.pileus.model.change.power.MarkedStop.Purpose;
 import dev.pileus.model.change.power.PauseMark.Work;
 import dev.pileus.model.change.power.StopMarks;
 import dev.pileus.model.change.readback.Postcondition;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -164,9 +166,9 @@ public record ProjectMove(String project, MoveLosses losses) implements DiskOper
     }
 
     @Override
-    public void mark(StepContext context, Instance now) {
-        StopMarks.set(context, now, Work.MOVE, project);
-    }
+    public Purpose purpose() {
+return new Purpose(Work.MOVE, Optional.of(project));
+}
 
     @Override
     public Accepted begin(ServerApi server, InstanceKey instance) {

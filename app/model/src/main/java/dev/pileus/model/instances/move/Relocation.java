@@ -7,6 +7,9 @@ import dev.pileus.model.change.OperationWatch;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.power.InstanceStop;
+import dev.pileus.model.change.power.MarkedStop;
+import dev.pileus.model.change.power.MarkedStop.Purpose;
+import dev.pileus.model.change.power.MarkedStop.Setback;
 import dev.pileus.model.change.power.PauseMark.Work;
 import dev.pileus.model.change.power.ReadinessCheck;
 import dev.pileus.model.change.power.StopMarks;
@@ -30,32 +33,34 @@ public record Relocation(InstanceKey instance, String target) {
             // It has become so since the plan, and the stop would delete it.
             throw new FailedException(Phrase.of("members.move.ephemeral", instance.title()));
         }
-        // A mark would blame this move for a stop that has happened since the plan.
-        if (found.isUp()) {
-            StopMarks.set(context, found, Work.MOVE);
-        }
-        try {
-            InstanceStop.shutDown(context, ShutdownLimit.beforeForce(found));
-        } catch (ClientException | FailedException failure) {
-            StopMarks.end(context.server(), instance);
-            // Passes no cause on, since the move is not in doubt: it was never requested.
-            throw OperationWatch.mayHaveTakenEffect(failure)
-                    ? new FailedException(advice("members.move.mayBeStopped", failure))
-                    : failure;
-        }
-        try {
-            move(context, false);
-        } catch (ClientException | FailedException failure) {
-            throw OperationWatch.mayHaveTakenEffect(failure)
-                    ? failed("members.move.keptStopped", failure)
-                    : startedAgain(context, failure);
+        var setback =
+                new MarkedStop(context, instance)
+                        .stopFor(found, Purpose.of(Work.MOVE), ShutdownLimit.beforeForce(found), () -> move(context, false));
+        if (setback.isPresent()) {
+            throw failure(setback.get());
         }
         startOnTarget(context);
     }
 
+    private RuntimeException failure(Setback setback) {
+        var cause = setback.cause();
+        return switch (setback.left()) {
+            // Passes no cause on, since the move is not in doubt: it was never requested.
+            case NOT_STOPPED ->
+                    OperationWatch.mayHaveTakenEffect(cause)
+                            ? new FailedException(advice("members.move.mayBeStopped", cause))
+                            : cause;
+            case KEPT_STOPPED -> failed("members.move.keptStopped", cause);
+            case STARTED_AGAIN -> cause;
+            case START_FAILED -> failed("members.move.leftStopped", cause);
+            case START_UNKNOWN -> failed("members.move.mayBeStopped", cause);
+        };
+    }
+
+    /// Starts the instance even if the user has cancelled, since it would otherwise stay stopped.
     public void startOnTarget(StepContext context) {
         try {
-            start(context);
+            new MarkedStop(context.uncancellable(), instance).start();
         } catch (ClientException | FailedException failure) {
             var key =
                     OperationWatch.mayHaveTakenEffect(failure)
@@ -87,15 +92,6 @@ public record Relocation(InstanceKey instance, String target) {
         return context.server().instances().get(instance.project(), instance.name()).value();
     }
 
-    /// Starts the instance even if the user has cancelled, since it would otherwise stay stopped.
-    private void start(StepContext context) {
-        try {
-            requestStart(context.uncancellable());
-        } finally {
-            StopMarks.end(context.server(), instance);
-        }
-    }
-
     private FailedException failed(String key, RuntimeException cause) {
         var failure = new FailedException(advice(key, cause));
         failure.initCause(cause);
@@ -106,35 +102,11 @@ public record Relocation(InstanceKey instance, String target) {
         return Phrase.of(key, instance.title(), FailedException.wordsOf(failure));
     }
 
-    /// Starts the instance on its source after a failed move and returns the exception to throw,
-    /// which also reports a failed start.
-    private RuntimeException startedAgain(StepContext context, RuntimeException failure) {
-        try {
-            start(context);
-            return failure;
-        } catch (ClientException | FailedException stopped) {
-            var key =
-                    OperationWatch.mayHaveTakenEffect(stopped)
-                            ? "members.move.mayBeStopped"
-                            : "members.move.leftStopped";
-            var leftStopped = failed(key, failure);
-            leftStopped.addSuppressed(stopped);
-            return leftStopped;
-        }
-    }
-
     public void move(StepContext context, boolean live) {
         var accepted =
                 context.server()
                         .instances()
                         .move(instance.project(), instance.name(), target, live);
-        context.finish(accepted, TIMEOUT);
-    }
-
-    private void requestStart(StepContext context) {
-        var change = new InstanceStateChange("start", 0, false, false);
-        var accepted =
-                context.server().instances().change(instance.project(), instance.name(), change);
         context.finish(accepted, TIMEOUT);
     }
 }

@@ -7,6 +7,8 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
 import dev.pileus.client.ServerClient;
 import dev.pileus.model.change.StepContext;
+import dev.pileus.model.change.power.MarkedStop;
+import dev.pileus.model.change.power.MarkedStop.Purpose;
 import dev.pileus.model.change.power.PauseMark;
 import dev.pileus.model.change.power.PauseMark.Work;
 import dev.pileus.model.change.power.StopMarks;
@@ -16,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -25,6 +28,7 @@ class StopMarksTest {
 
     private final PowerServer server = new PowerServer();
     private final ServerClient api = server.start();
+    private final MarkedStop stop = new MarkedStop(StepContext.detached(api), WEB);
 
     StopMarksTest() throws Exception {
         server.set("web", StatusCode.RUNNING).put("last_used_at", "2026-01-01T00:00:00Z");
@@ -38,7 +42,7 @@ class StopMarksTest {
 
     @Test
     void aMarkHoldsInTheInstanceThatAMoveRecreatesUntilThatIsStarted() {
-        StopMarks.set(StepContext.detached(api), web(), Work.MOVE, "shop");
+        stop.mark(web(), new Purpose(Work.MOVE, Optional.of("shop")));
         var moved =
                 server.set("web", StatusCode.STOPPED).put("last_used_at", Instant.EPOCH.toString());
 
@@ -52,16 +56,16 @@ class StopMarksTest {
 
     @Test
     void anInstanceThatDidNotStartIsReportedWhileTheConsoleLives() {
-        StopMarks.set(StepContext.detached(api), web(), Work.MOVE);
+        stop.mark(web(), Purpose.of(Work.MOVE));
         var soon = PauseMark.of(web()).orElseThrow().since().plusSeconds(1);
         server.set("web", StatusCode.STOPPED);
         assertThat(leftStopped(soon)).isEmpty();
 
-        StopMarks.end(api, WEB);
+        stop.endMark();
         assertThat(leftStopped(soon)).hasSize(1);
 
         server.set("web", StatusCode.RUNNING);
-        StopMarks.end(api, WEB);
+        stop.endMark();
         assertThat(web().config()).doesNotContainKey(PauseMark.KEY);
     }
 
@@ -69,15 +73,15 @@ class StopMarksTest {
     void aMoveNeitherTakesNorRemovesTheMarkOfARunningBackup() {
         PauseMark.own(web(), false, OVERDUE, Duration.ZERO).write(api, OVERDUE);
 
-        assertThatThrownBy(() -> StopMarks.set(StepContext.detached(api), web(), Work.MOVE))
+        assertThatThrownBy(() -> stop.mark(web(), Purpose.of(Work.MOVE)))
                 .hasMessageContaining("pause.busy");
-        StopMarks.end(api, WEB);
+        stop.endMark();
         assertThat(server.changes()).containsExactly("mark web");
     }
 
     @Test
     void aBackupDoesNotStartWhatAMoveHasStopped() {
-        StopMarks.set(StepContext.detached(api), web(), Work.TRANSFER);
+        stop.mark(web(), Purpose.of(Work.TRANSFER));
         server.set("web", StatusCode.STOPPED);
         try (var backup =
                 new Interruptions(
