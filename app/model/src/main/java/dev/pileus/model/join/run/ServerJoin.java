@@ -19,6 +19,7 @@ import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Reads;
 import dev.pileus.model.cluster.state.ShutdownLimit;
+import dev.pileus.model.join.server.JoinSender;
 import dev.pileus.model.join.server.OwnKeys.Owner;
 import dev.pileus.model.members.tokens.JoinPlacement;
 import dev.pileus.model.resources.stored.StoredObjects;
@@ -113,26 +114,10 @@ public record ServerJoin(JoinRun run) implements Task, Expecting {
         var contact = cluster.server().get().environment();
         var address = HostAddress.parse(cluster.members().get(contact.serverName()).value().url());
         var token = cluster.joinTokens().create(run.name());
-        var request =
-                new ClusterJoin(
-                        run.name(),
-                        run.intent().address(),
-                        address.toString(),
-                        contact.certificate(),
-                        token.encode(),
-                        memberConfig(additions));
-        try {
-            if (server.cluster().join(request) instanceof Accepted.Running(var operation)
-                    && new OperationWatch(server, operation).await(JOIN_TIMEOUT)
-                            instanceof OperationEnd.Failed failed) {
-                return failed.problem();
-            }
-            return Optional.empty();
-        } catch (ClientException failure) {
-            return OperationWatch.isRejection(failure)
-                    ? Optional.of(ErrorTexts.of(failure))
-                    : Optional.empty();
-        }
+        var end =
+                new JoinSender(server, token, JOIN_TIMEOUT)
+                        .send(run.intent().address(), address.toString(), contact.certificate(), memberConfig(additions));
+        return end instanceof JoinSender.End.Refused(var why) ? Optional.of(why) : Optional.empty();
     }
 
     /// Leaves out the pools and networks that the server has: naming a key of one fails the join.

@@ -19,6 +19,8 @@ import dev.pileus.model.connections.OpeningTexts;
 import dev.pileus.model.connections.Resolution;
 import dev.pileus.model.connections.Route;
 import dev.pileus.model.connections.Target;
+import dev.pileus.model.join.server.JoinSender;
+import dev.pileus.model.join.server.JoinSender.End;
 import dev.pileus.model.repair.AnsweringMembers;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
 import dev.pileus.model.text.Phrase;
@@ -51,6 +53,15 @@ public record RemoteJoin(Connector connector, String certificate) {
             HOLDS_DATA,
             /// The join has begun, and its end was not seen.
             UNCONFIRMED
+        }
+
+        static Optional<Problem> of(End end) {
+            return switch (end) {
+                case End.Joined _ -> Optional.empty();
+                case End.Refused(var why) -> problem(why);
+                case End.BrokenOff(var why) -> problem(why);
+                case End.Unconfirmed(var why) -> Optional.of(new Problem(why, Kind.UNCONFIRMED));
+            };
         }
     }
 
@@ -95,10 +106,6 @@ public record RemoteJoin(Connector connector, String certificate) {
 
     private static Optional<Problem> problem(Phrase why) {
         return Optional.of(new Problem(why, Problem.Kind.FAILED));
-    }
-
-    private static Optional<Problem> unconfirmed(Phrase why) {
-        return Optional.of(new Problem(why, Problem.Kind.UNCONFIRMED));
     }
 
     /// Lists the storage pools and volumes that the server would lose by joining.
@@ -148,53 +155,9 @@ public record RemoteJoin(Connector connector, String certificate) {
         if (server.cluster().get().enabled()) {
             return problem(Phrase.of("join.here.clustered"));
         }
-        var join =
-                new ClusterJoin(
-                        token.serverName(),
-                        HostAddress.parse(address).toString(),
-                        answering(route, token),
-                        certificate,
-                        token.encode(),
-                        config);
-        if (!(server.cluster().join(join) instanceof Accepted.Running(var operation))) {
-            return Optional.empty();
-        }
-        try {
-            return afterWaiting(
-                    new OperationWatch(server, operation).await(TIMEOUT),
-                    () -> server.cluster().get().enabled());
-        } catch (ClientException lost) {
-            return afterLosing(lost.failure(), ErrorTexts.of(lost), token);
-        }
-    }
-
-    /// Converts the outcome of the join's operation to a problem; empty if the server has joined.
-    ///
-    /// @param clustered asks the server whether it belongs to a cluster
-    /// @throws ClientException if the server could not be asked
-    static Optional<Problem> afterWaiting(OperationEnd end, BooleanSupplier clustered) {
-        return switch (end) {
-            case OperationEnd.Done _ -> Optional.empty();
-            case OperationEnd.Failed _, OperationEnd.Cancelled _ ->
-                    problem(end.problem().orElseThrow());
-            case OperationEnd.Lost(var cause, _) -> throw cause;
-            case OperationEnd.TimedOut _ -> unconfirmed(Phrase.of("join.here.late", TIMEOUT));
-            case OperationEnd.Forgotten _ ->
-                    clustered.getAsBoolean()
-                            ? Optional.empty()
-                            : problem(Phrase.of("join.here.forgotten"));
-        };
-    }
-
-    /// Classifies a request failure during the join. A switch to the cluster's certificate is
-    /// expected of a joining server and is no problem; any other failure leaves the join
-    /// unconfirmed.
-    static Optional<Problem> afterLosing(Failure failure, Phrase words, JoinToken token) {
-        return failure instanceof Failure.UntrustedServer untrusted
-                        && Fingerprint.of(untrusted.presented())
-                                .hex()
-                                .equalsIgnoreCase(token.fingerprint())
-                ? Optional.empty()
-                : unconfirmed(words);
+        var end =
+                new JoinSender(server, token, TIMEOUT)
+                        .send(HostAddress.parse(address).toString(), answering(route, token), certificate, config);
+        return Problem.of(end);
     }
 }

@@ -7,6 +7,7 @@ import dev.pileus.api.Json;
 import dev.pileus.api.Operation;
 import dev.pileus.client.Failure;
 import dev.pileus.model.change.OperationEnd;
+import dev.pileus.model.join.server.JoinSender.End;
 import dev.pileus.model.join.token.RemoteJoin.Problem;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.ClientCertificates;
@@ -20,46 +21,23 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RemoteJoinTest {
-    private static final Operation JOIN = Json.mapper().convertValue(Map.of(), Operation.class);
+    private static final Phrase WHY = Phrase.verbatim("why");
 
     @Test
-    void aJoinThatOutlastsTheWaitIsNoSuccess() {
-        assertThat(RemoteJoin.afterWaiting(new OperationEnd.TimedOut(JOIN), () -> true))
-                .map(Problem::kind)
-                .contains(Problem.Kind.UNCONFIRMED);
+    void aJoinedServerIsNoProblem() {
+        assertThat(Problem.of(new End.Joined())).isEmpty();
     }
 
     @Test
-    void aForgottenJoinCountsOnlyIfTheServerIsClustered() {
-        var forgotten = new OperationEnd.Forgotten();
+    void aRefusedOrBrokenOffJoinHasFailed() {
+        var failed = new Problem(WHY, Problem.Kind.FAILED);
 
-        assertThat(RemoteJoin.afterWaiting(forgotten, () -> true)).isEmpty();
-        assertThat(RemoteJoin.afterWaiting(forgotten, () -> false))
-                .map(Problem::kind)
-                .contains(Problem.Kind.FAILED);
+        assertThat(Problem.of(new End.Refused(WHY))).contains(failed);
+        assertThat(Problem.of(new End.BrokenOff(WHY))).contains(failed);
     }
 
     @Test
-    void onlyTheCertificateOfTheClusterIsExpectedFromAJoiningServer() {
-        var presented =
-                new ClientCertificates(Clock.systemUTC(), new SecureRandom())
-                        .create("m4")
-                        .chain()
-                        .getFirst();
-        var failure = new Failure.UntrustedServer(presented, Optional.empty());
-
-        assertThat(
-                        RemoteJoin.afterLosing(
-                                failure,
-                                Phrase.verbatim(""),
-                                token(Fingerprint.of(presented).hex())))
-                .isEmpty();
-        assertThat(RemoteJoin.afterLosing(failure, Phrase.verbatim(""), token("0".repeat(64))))
-                .map(Problem::kind)
-                .contains(Problem.Kind.UNCONFIRMED);
-    }
-
-    private static JoinToken token(String fingerprint) {
-        return new JoinToken("m4", fingerprint, List.of("m1:8443"), "s", Instant.EPOCH);
+    void aJoinWithoutASeenEndIsNoSuccess() {
+        assertThat(Problem.of(new End.Unconfirmed(WHY))).contains(new Problem(WHY, Problem.Kind.UNCONFIRMED));
     }
 }
