@@ -4,9 +4,8 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.MemberUpdate;
 import dev.pileus.model.backup.restore.BackupLocation;
 import dev.pileus.model.change.Footprint;
-import dev.pileus.model.change.Need;
 import dev.pileus.model.change.PlanFacts;
-import dev.pileus.model.change.PlanRequest;
+import dev.pileus.model.change.PlanReadingRequest;
 import dev.pileus.model.change.Right;
 import dev.pileus.model.change.Sources;
 import dev.pileus.model.change.StepPlan.FailedException;
@@ -24,7 +23,7 @@ import java.util.Optional;
 
 /// A request that makes a server a member. Its plan rests on what that server answers, so it is
 /// computed while the server is read. After an interruption, the same request plans what is left.
-public sealed interface MembershipRequest extends PlanRequest, Need<MembershipPlan> {
+public sealed interface MembershipRequest extends PlanReadingRequest<MembershipPlan> {
     JoinTarget target();
 
     /// Adds a member, with the instances and volumes that the server has.
@@ -98,18 +97,8 @@ public sealed interface MembershipRequest extends PlanRequest, Need<MembershipPl
     }
 
     @Override
-    default List<Need<?>> needs(ClusterImage image) {
-        return List.of(this);
-    }
-
-    @Override
     default MembershipPlan read(Sources sources, ClusterImage image) {
         return MembershipPlanner.plan(this, sources, image);
-    }
-
-    @Override
-    default MembershipPlan draft(PlanFacts facts) {
-        return facts.get(this);
     }
 
     @Override

@@ -3,7 +3,6 @@ package dev.pileus.model.change.power;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.client.ClientException;
-import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.OperationWatch;
 import dev.pileus.model.change.StepContext;
@@ -13,9 +12,7 @@ import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.state.ShutdownLimit;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -66,7 +63,8 @@ public record MarkedStop(StepContext context, InstanceKey instance) {
     /// @param found the instance as it has just been read
     /// @return empty if the work has completed
     /// @throws FailedException if another run holds the instance
-    public Optional<Setback> stopFor(Instance found, Purpose purpose, ShutdownLimit limit, Runnable work) {
+    public Optional<Setback> stopFor(
+            Instance found, Purpose purpose, ShutdownLimit limit, Runnable work) {
         // A mark would blame this work for a stop that has happened since the plan.
         if (found.isUp()) {
             mark(found, purpose);
@@ -95,7 +93,9 @@ public record MarkedStop(StepContext context, InstanceKey instance) {
             return Left.STARTED_AGAIN;
         } catch (ClientException | FailedException unstarted) {
             failure.addSuppressed(unstarted);
-            return OperationWatch.mayHaveTakenEffect(unstarted) ? Left.START_UNKNOWN : Left.START_FAILED;
+            return OperationWatch.mayHaveTakenEffect(unstarted)
+                    ? Left.START_UNKNOWN
+                    : Left.START_FAILED;
         }
     }
 
@@ -108,11 +108,12 @@ public record MarkedStop(StepContext context, InstanceKey instance) {
         }
     }
 
-    /// Passes the mark to the instance's copy, and starts that instead. The copy keeps no mark if it
-    /// does not start, since the caller may then return to the original.
+    /// Passes the mark to the instance's copy, and starts that instead. The copy keeps no mark if
+    /// it does not start, since the caller may then return to the original.
     public void handOver(MarkedStop copy, Purpose purpose) {
         var key = copy.instance;
-        copy.mark(copy.context.server().instances().get(key.project(), key.name()).value(), purpose);
+        copy.mark(
+                copy.context.server().instances().get(key.project(), key.name()).value(), purpose);
         removeMark();
         try {
             copy.requestStart();
@@ -123,7 +124,8 @@ public record MarkedStop(StepContext context, InstanceKey instance) {
 
     private void requestStart() {
         var start = new InstanceStateChange("start", 0, false, false);
-        var accepted = context.server().instances().change(instance.project(), instance.name(), start);
+        var accepted =
+                context.server().instances().change(instance.project(), instance.name(), start);
         context.finish(accepted, START_TIMEOUT);
     }
 
@@ -140,7 +142,9 @@ public record MarkedStop(StepContext context, InstanceKey instance) {
         }
         var limit = MAX_WORK.plus(ShutdownLimit.forDiskWork(found).duration());
         var otherProject = purpose.project().filter(project -> !project.equals(instance.project()));
-        var mark = PauseMark.own(found, true, now, limit).forWork(purpose.work(), otherProject.orElse(null));
+        var mark =
+                PauseMark.own(found, true, now, limit)
+                        .forWork(purpose.work(), otherProject.orElse(null));
         try {
             PauseMark.edit(context.server(), instance, _ -> Optional.of(mark.text()));
         } catch (ClientException | FailedException failure) {
@@ -152,7 +156,8 @@ public record MarkedStop(StepContext context, InstanceKey instance) {
     /// Ends this process's mark: removes it if the instance runs, and otherwise lets it expire, so
     /// that Health reports the instance at once. Only logs a failure.
     public void endMark() {
-        replaceMark(found -> PauseMark.of(found).filter(mark -> mark.holds(found)).map(PauseMark::expired));
+        replaceMark(found ->
+                PauseMark.of(found).filter(mark -> mark.holds(found)).map(PauseMark::expired));
     }
 
     /// Removes this process's mark from an instance that must not be started. Only logs a failure.
@@ -170,7 +175,10 @@ public record MarkedStop(StepContext context, InstanceKey instance) {
                                     ? next.apply(found).map(PauseMark::text)
                                     : Optional.ofNullable(found.config().get(PauseMark.KEY)));
         } catch (ClientException | FailedException failure) {
-            LOG.warn("{} keeps the mark of its stop, which a start makes void", instance.title(), failure);
+            LOG.warn(
+                    "{} keeps the mark of its stop, which a start makes void",
+                    instance.title(),
+                    failure);
         }
     }
 }

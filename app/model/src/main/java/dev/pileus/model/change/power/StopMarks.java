@@ -1,23 +1,12 @@
 package dev.pileus.model.change.power;
 
 import dev.pileus.api.Instance;
-import dev.pileus.client.ClientException;
-import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.ErrorTexts;
-import dev.pileus.model.change.StepContext;
-import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.power.PauseMark.Work;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.cluster.state.ShutdownLimit;
 import dev.pileus.model.text.Phrase;
-import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Describes the instances that a [MarkedStop] keeps stopped, or has left stopped.
 public final class StopMarks {

@@ -3,10 +3,8 @@ package dev.pileus.model.instances.copies;
 import dev.pileus.api.Instance;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.power.MarkedStop.Purpose;
 import dev.pileus.model.change.power.PauseMark.Work;
-import dev.pileus.model.change.power.StopMarks;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.InstanceKey;
 import java.util.List;
@@ -20,8 +18,8 @@ interface DiskOperation {
 
     /// Returns what the mark says while the instance is stopped for this operation.
     default Purpose purpose() {
-return Purpose.of(Work.DISK);
-}
+        return Purpose.of(Work.DISK);
+    }
 
     Accepted begin(ServerApi server, InstanceKey instance);
 

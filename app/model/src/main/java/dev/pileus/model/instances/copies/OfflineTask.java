@@ -1,17 +1,14 @@
 package dev.pileus.model.instances.copies;
 
 import dev.pileus.api.Instance;
-import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.client.ClientException;
 import dev.pileus.model.change.OperationWatch;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.Task;
 import dev.pileus.model.change.expected.ExpectedInstance;
-import dev.pileus.model.change.power.InstanceStop;
 import dev.pileus.model.change.power.MarkedStop;
 import dev.pileus.model.change.power.MarkedStop.Setback;
-import dev.pileus.model.change.power.StopMarks;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.InstanceKey;
@@ -77,7 +74,11 @@ record OfflineTask(
         if (stops) {
             var setback =
                     new MarkedStop(context, instance)
-                            .stopFor(now, operation.purpose(), ShutdownLimit.forDiskWork(now), () -> operate(context));
+                            .stopFor(
+                                    now,
+                                    operation.purpose(),
+                                    ShutdownLimit.forDiskWork(now),
+                                    () -> operate(context));
             if (setback.isPresent()) {
                 throw failure(setback.get());
             }
@@ -86,7 +87,9 @@ record OfflineTask(
         try {
             operate(context);
         } catch (ClientException | FailedException failure) {
-            throw OperationWatch.mayHaveTakenEffect(failure) ? failed("copies.unknown", failure) : failure;
+            throw OperationWatch.mayHaveTakenEffect(failure)
+                    ? failed("copies.unknown", failure)
+                    : failure;
         }
     }
 

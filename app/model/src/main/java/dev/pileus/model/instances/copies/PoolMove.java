@@ -4,10 +4,8 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.StoragePool;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.power.MarkedStop.Purpose;
 import dev.pileus.model.change.power.PauseMark.Work;
-import dev.pileus.model.change.power.StopMarks;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
@@ -112,8 +110,8 @@ public record PoolMove(String pool, MoveLosses losses) implements DiskOperation 
 
     @Override
     public Purpose purpose() {
-return Purpose.of(Work.MOVE);
-}
+        return Purpose.of(Work.MOVE);
+    }
 
     @Override
     public Accepted begin(ServerApi server, InstanceKey instance) {

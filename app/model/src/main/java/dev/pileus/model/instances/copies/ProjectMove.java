@@ -5,10 +5,8 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.Project;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.power.MarkedStop.Purpose;
 import dev.pileus.model.change.power.PauseMark.Work;
-import dev.pileus.model.change.power.StopMarks;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
@@ -167,8 +165,8 @@ public record ProjectMove(String project, MoveLosses losses) implements DiskOper
 
     @Override
     public Purpose purpose() {
-return new Purpose(Work.MOVE, Optional.of(project));
-}
+        return new Purpose(Work.MOVE, Optional.of(project));
+    }
 
     @Override
     public Accepted begin(ServerApi server, InstanceKey instance) {

@@ -1,18 +1,15 @@
 package dev.pileus.model.instances.move;
 
 import dev.pileus.api.Instance;
-import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.client.ClientException;
 import dev.pileus.model.change.OperationWatch;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
-import dev.pileus.model.change.power.InstanceStop;
 import dev.pileus.model.change.power.MarkedStop;
 import dev.pileus.model.change.power.MarkedStop.Purpose;
 import dev.pileus.model.change.power.MarkedStop.Setback;
 import dev.pileus.model.change.power.PauseMark.Work;
 import dev.pileus.model.change.power.ReadinessCheck;
-import dev.pileus.model.change.power.StopMarks;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.state.ShutdownLimit;
 import dev.pileus.model.text.Phrase;
@@ -35,7 +32,11 @@ public record Relocation(InstanceKey instance, String target) {
         }
         var setback =
                 new MarkedStop(context, instance)
-                        .stopFor(found, Purpose.of(Work.MOVE), ShutdownLimit.beforeForce(found), () -> move(context, false));
+                        .stopFor(
+                                found,
+                                Purpose.of(Work.MOVE),
+                                ShutdownLimit.beforeForce(found),
+                                () -> move(context, false));
         if (setback.isPresent()) {
             throw failure(setback.get());
         }

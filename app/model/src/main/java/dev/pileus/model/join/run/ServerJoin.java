@@ -2,14 +2,9 @@ package dev.pileus.model.join.run;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberConfigKey;
-import dev.pileus.client.Accepted;
 import dev.pileus.client.ClientException;
-import dev.pileus.client.ClusterCalls.ClusterJoin;
 import dev.pileus.client.HostAddress;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.ErrorTexts;
-import dev.pileus.model.change.OperationEnd;
-import dev.pileus.model.change.OperationWatch;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.Task;
@@ -116,7 +111,11 @@ public record ServerJoin(JoinRun run) implements Task, Expecting {
         var token = cluster.joinTokens().create(run.name());
         var end =
                 new JoinSender(server, token, JOIN_TIMEOUT)
-                        .send(run.intent().address(), address.toString(), contact.certificate(), memberConfig(additions));
+                        .send(
+                                run.intent().address(),
+                                address.toString(),
+                                contact.certificate(),
+                                memberConfig(additions));
         return end instanceof JoinSender.End.Refused(var why) ? Optional.of(why) : Optional.empty();
     }
 

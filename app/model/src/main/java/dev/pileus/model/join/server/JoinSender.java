@@ -2,33 +2,18 @@ package dev.pileus.model.join.server;
 
 import dev.pileus.api.JoinToken;
 import dev.pileus.api.MemberConfigKey;
-import dev.pileus.api.StoragePool;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ClientException;
-import dev.pileus.client.ClientRoute;
 import dev.pileus.client.ClusterCalls.ClusterJoin;
 import dev.pileus.client.Failure;
-import dev.pileus.client.HostAddress;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.OperationEnd;
 import dev.pileus.model.change.OperationWatch;
-import dev.pileus.model.connections.Connector;
-import dev.pileus.model.connections.Opening;
-import dev.pileus.model.connections.OpeningTexts;
-import dev.pileus.model.connections.Resolution;
-import dev.pileus.model.connections.Route;
-import dev.pileus.model.connections.Target;
-import dev.pileus.model.repair.AnsweringMembers;
-import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.Fingerprint;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Asks a server to join a cluster, and finds out how that has ended.
 ///
@@ -42,8 +27,8 @@ public record JoinSender(ServerApi server, JoinToken token, Duration timeout) {
         /// The server has rejected the join or given it up. Only then is it safe to clean up.
         record Refused(Phrase why) implements End {}
 
-        /// The request has failed in another way, or the server has forgotten the join and is
-        /// still standalone.
+        /// The request has failed in another way, or the server has forgotten the join and is still
+        /// standalone.
         record BrokenOff(Phrase why) implements End {}
 
         /// The join has begun, and may still succeed.
@@ -55,14 +40,19 @@ public record JoinSender(ServerApi server, JoinToken token, Duration timeout) {
     /// @param address where the members will reach the server, with the port
     /// @param contact the address of the member that the server asks
     /// @param certificate the cluster certificate, in PEM format
-    public End send(String address, String contact, String certificate, List<MemberConfigKey> config) {
-        var request = new ClusterJoin(token.serverName(), address, contact, certificate, token.encode(), config);
+    public End send(
+            String address, String contact, String certificate, List<MemberConfigKey> config) {
+        var request =
+                new ClusterJoin(
+                        token.serverName(), address, contact, certificate, token.encode(), config);
         Accepted accepted;
         try {
             accepted = server.cluster().join(request);
         } catch (ClientException failure) {
             var why = ErrorTexts.of(failure);
-            return OperationWatch.isRejection(failure) ? new End.Refused(why) : new End.BrokenOff(why);
+            return OperationWatch.isRejection(failure)
+                    ? new End.Refused(why)
+                    : new End.BrokenOff(why);
         }
         return accepted instanceof Accepted.Running(var operation)
                 ? judge(new OperationWatch(server, operation).await(timeout))
@@ -72,16 +62,21 @@ public record JoinSender(ServerApi server, JoinToken token, Duration timeout) {
     End judge(OperationEnd end) {
         return switch (end) {
             case OperationEnd.Done _ -> new End.Joined();
-            case OperationEnd.Failed _, OperationEnd.Cancelled _ -> new End.Refused(end.problem().orElseThrow());
-            case OperationEnd.TimedOut _ -> new End.Unconfirmed(Phrase.of("join.here.late", timeout));
-            case OperationEnd.Lost(var cause, _) -> afterLosing(cause.failure(), ErrorTexts.of(cause));
+            case OperationEnd.Failed _, OperationEnd.Cancelled _ ->
+                    new End.Refused(end.problem().orElseThrow());
+            case OperationEnd.TimedOut _ ->
+                    new End.Unconfirmed(Phrase.of("join.here.late", timeout));
+            case OperationEnd.Lost(var cause, _) ->
+                    afterLosing(cause.failure(), ErrorTexts.of(cause));
             case OperationEnd.Forgotten _ -> askServer();
         };
     }
 
     private End askServer() {
         try {
-            return server.cluster().get().enabled() ? new End.Joined() : new End.BrokenOff(Phrase.of("join.here.forgotten"));
+            return server.cluster().get().enabled()
+                    ? new End.Joined()
+                    : new End.BrokenOff(Phrase.of("join.here.forgotten"));
         } catch (ClientException lost) {
             return afterLosing(lost.failure(), ErrorTexts.of(lost));
         }
@@ -91,7 +86,9 @@ public record JoinSender(ServerApi server, JoinToken token, Duration timeout) {
     /// the cluster's certificate; any other failure leaves the join unconfirmed.
     End afterLosing(Failure failure, Phrase why) {
         return failure instanceof Failure.UntrustedServer untrusted
-                        && Fingerprint.of(untrusted.presented()).hex().equalsIgnoreCase(token.fingerprint())
+                        && Fingerprint.of(untrusted.presented())
+                                .hex()
+                                .equalsIgnoreCase(token.fingerprint())
                 ? new End.Joined()
                 : new End.Unconfirmed(why);
     }

@@ -3,16 +3,11 @@ package dev.pileus.model.join.token;
 import dev.pileus.api.JoinToken;
 import dev.pileus.api.MemberConfigKey;
 import dev.pileus.api.StoragePool;
-import dev.pileus.client.Accepted;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ClientRoute;
-import dev.pileus.client.ClusterCalls.ClusterJoin;
-import dev.pileus.client.Failure;
 import dev.pileus.client.HostAddress;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.ErrorTexts;
-import dev.pileus.model.change.OperationEnd;
-import dev.pileus.model.change.OperationWatch;
 import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.OpeningTexts;
@@ -24,11 +19,9 @@ import dev.pileus.model.join.server.JoinSender.End;
 import dev.pileus.model.repair.AnsweringMembers;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
 import dev.pileus.model.text.Phrase;
-import dev.pileus.trust.Fingerprint;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -157,7 +150,11 @@ public record RemoteJoin(Connector connector, String certificate) {
         }
         var end =
                 new JoinSender(server, token, TIMEOUT)
-                        .send(HostAddress.parse(address).toString(), answering(route, token), certificate, config);
+                        .send(
+                                HostAddress.parse(address).toString(),
+                                answering(route, token),
+                                certificate,
+                                config);
         return Problem.of(end);
     }
 }

@@ -50,7 +50,8 @@ class JoinSenderTest {
 
     @Test
     void onlyARejectionCountsAsRefused() {
-        server.refuses("PUT /1.0/cluster", 400, "bad token").refuses("PUT /1.0/cluster", 500, "fault");
+        server.refuses("PUT /1.0/cluster", 400, "bad token")
+                .refuses("PUT /1.0/cluster", 500, "fault");
 
         assertThat(send()).isInstanceOf(End.Refused.class);
         assertThat(send()).isInstanceOf(End.BrokenOff.class);
@@ -58,18 +59,21 @@ class JoinSenderTest {
 
     @Test
     void aFailedOperationIsRefusedInTheServersWords() {
-        assertThat(sender.judge(new OperationEnd.Failed("no pool"))).isEqualTo(new End.Refused(Phrase.verbatim("no pool")));
+        assertThat(sender.judge(new OperationEnd.Failed("no pool")))
+                .isEqualTo(new End.Refused(Phrase.verbatim("no pool")));
     }
 
     @Test
     void aJoinThatOutlastsTheWaitIsNoSuccess() {
-        assertThat(sender.judge(new OperationEnd.TimedOut(JOIN))).isInstanceOf(End.Unconfirmed.class);
+        assertThat(sender.judge(new OperationEnd.TimedOut(JOIN)))
+                .isInstanceOf(End.Unconfirmed.class);
     }
 
     @Test
     void aForgottenJoinCountsOnlyIfTheServerIsClustered() {
         var forgotten = new OperationEnd.Forgotten();
-        server.answers("/1.0/cluster", "{\"enabled\":true}").answers("/1.0/cluster", "{\"enabled\":false}");
+        server.answers("/1.0/cluster", "{\"enabled\":true}")
+                .answers("/1.0/cluster", "{\"enabled\":false}");
 
         assertThat(sender.judge(forgotten)).isEqualTo(new End.Joined());
         assertThat(sender.judge(forgotten)).isInstanceOf(End.BrokenOff.class);
@@ -85,7 +89,8 @@ class JoinSenderTest {
         var failure = new Failure.UntrustedServer(presented, Optional.empty());
         var why = Phrase.verbatim("");
 
-        assertThat(sender(Fingerprint.of(presented).hex()).afterLosing(failure, why)).isEqualTo(new End.Joined());
+        assertThat(sender(Fingerprint.of(presented).hex()).afterLosing(failure, why))
+                .isEqualTo(new End.Joined());
         assertThat(sender.afterLosing(failure, why)).isEqualTo(new End.Unconfirmed(why));
     }
 

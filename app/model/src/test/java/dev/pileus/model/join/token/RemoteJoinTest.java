@@ -2,22 +2,9 @@ package dev.pileus.model.join.token;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.api.JoinToken;
-import dev.pileus.api.Json;
-import dev.pileus.api.Operation;
-import dev.pileus.client.Failure;
-import dev.pileus.model.change.OperationEnd;
 import dev.pileus.model.join.server.JoinSender.End;
 import dev.pileus.model.join.token.RemoteJoin.Problem;
 import dev.pileus.model.text.Phrase;
-import dev.pileus.trust.ClientCertificates;
-import dev.pileus.trust.Fingerprint;
-import java.security.SecureRandom;
-import java.time.Clock;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RemoteJoinTest {
@@ -38,6 +25,7 @@ class RemoteJoinTest {
 
     @Test
     void aJoinWithoutASeenEndIsNoSuccess() {
-        assertThat(Problem.of(new End.Unconfirmed(WHY))).contains(new Problem(WHY, Problem.Kind.UNCONFIRMED));
+        assertThat(Problem.of(new End.Unconfirmed(WHY)))
+                .contains(new Problem(WHY, Problem.Kind.UNCONFIRMED));
     }
 }
