@@ -1,6 +1,6 @@
 package dev.pileus.trust;
 
-import dev.pileus.api.TextEncoding;
+import dev.pileus.api.yaml.TextEncoding;
 import java.util.stream.Collectors;
 
 /// Normalizes PEM text that an editor, a shell or a YAML file has re-encoded or indented.

@@ -1,6 +1,6 @@
 package dev.pileus.model.connections;
 
-import dev.pileus.api.TextEncoding;
+import dev.pileus.api.yaml.TextEncoding;
 import dev.pileus.base.LimitedInput;
 import dev.pileus.model.cluster.Reads;
 import dev.pileus.model.text.Phrase;

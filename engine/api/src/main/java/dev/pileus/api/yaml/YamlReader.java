@@ -1,6 +1,5 @@
 package dev.pileus.api.yaml;
 
-import dev.pileus.api.TextEncoding;
 import dev.pileus.api.yaml.YamlException.Fault;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,7 +2,7 @@ package dev.pileus.model.backup.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.pileus.api.TextEncoding;
+import dev.pileus.api.yaml.TextEncoding;
 import dev.pileus.base.Sha256;
 import java.io.IOException;
 import java.util.ArrayList;

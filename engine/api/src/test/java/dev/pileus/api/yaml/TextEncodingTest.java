@@ -1,4 +1,4 @@
-package dev.pileus.api;
+package dev.pileus.api.yaml;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;

@@ -1,4 +1,4 @@
-package dev.pileus.api;
+package dev.pileus.api.yaml;
 
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
