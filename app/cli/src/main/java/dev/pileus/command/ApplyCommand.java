@@ -1,10 +1,10 @@
 package dev.pileus.command;
 
 import dev.pileus.model.change.Consent;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.Planner;
-import dev.pileus.model.change.RunResult;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.connections.Target;
 import dev.pileus.model.instances.move.ReplicaReadiness;
@@ -120,11 +120,9 @@ final class ApplyCommand extends ConsoleCommand {
     }
 
     /// Returns the exit status of a run. A move that keeps its original has not succeeded.
-    static int status(PlannedChange plan, RunResult result) {
+    static int status(PlannedChange plan, Outcome result) {
         boolean kept = Transfers.in(plan).filter(CrossClusterPlan::keepsOriginal).isPresent();
-        return result.outcome().isDone() && kept
-                ? CommandFailure.FAILED
-                : TerminalRun.status(result);
+        return result.isDone() && kept ? CommandFailure.FAILED : TerminalRun.status(result);
     }
 
     /// Recomputes the plan from fresh cluster data, and fails unless the plan file covers its

@@ -74,9 +74,7 @@ final class BackupPruneCommand extends ConsoleCommand {
         var plan = Planner.plan(request, facts);
         RetentionOptions.print(request.draft(facts).shown(), invocation);
         var outcome =
-                new TerminalRun(invocation, plan)
-                        .run(PlanRunner.withoutServer(), Consent.to(plan))
-                        .outcome();
+                new TerminalRun(invocation, plan).run(PlanRunner.withoutServer(), Consent.to(plan));
         // The runner refuses a plan that has nothing to delete, which is no failure here.
         return Retention.succeeded(outcome.remarks()) ? 0 : CommandFailure.FAILED;
     }

@@ -1,11 +1,11 @@
 package dev.pileus.command;
 
 import dev.pileus.model.change.Consent;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.ResultBriefings;
-import dev.pileus.model.change.RunResult;
 import dev.pileus.model.change.readback.ResultReport;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.live.Intervals;
@@ -56,8 +56,8 @@ final class TerminalRun implements PlannedChange.Progress {
     }
 
     /// Returns the exit status that tells a failure, a difference and an unread result apart.
-    static int status(RunResult result) {
-        if (result.outcome().isDone()) {
+    static int status(Outcome result) {
+        if (result.isDone()) {
             return 0;
         }
         return result.report()
@@ -67,7 +67,7 @@ final class TerminalRun implements PlannedChange.Progress {
     }
 
     /// Blocks until the plan has ended, and prints its outcome.
-    RunResult carryOut(ConnectedCluster cluster, Consent consent) {
+    Outcome carryOut(ConnectedCluster cluster, Consent consent) {
         var connection = cluster.connection();
 
         // Watches the cluster, since the instances' locations are the only progress of an
@@ -84,16 +84,16 @@ final class TerminalRun implements PlannedChange.Progress {
     }
 
     /// Works as [#carryOut] for a plan that reports all progress itself, and watches no cluster.
-    RunResult transfer(ConnectedCluster cluster, Consent consent) {
+    Outcome transfer(ConnectedCluster cluster, Consent consent) {
         return run(PlanRunner.of(cluster.connection()), consent);
     }
 
     /// Works likewise with any runner.
-    RunResult run(PlanRunner runner, Consent consent) {
+    Outcome run(PlanRunner runner, Consent consent) {
         var hook = new Thread(this::stop, "stop the plan");
         Runtime.getRuntime().addShutdownHook(hook);
         try {
-            var result = runner.execute(plan, consent, this);
+            var result = runner.run(plan, consent, this);
             end(result);
             return result;
         } finally {
@@ -114,16 +114,13 @@ final class TerminalRun implements PlannedChange.Progress {
                 });
     }
 
-    private synchronized void end(RunResult result) {
+    private synchronized void end(Outcome result) {
         progressLine.clear();
         ResultBriefings.states(result).forEach(this::tell);
         var briefing = ResultBriefings.of(result, _ -> Optional.empty());
         // "Caution:" before a success would read as if that were the problem. The cautions follow.
-        var first = result.outcome().remarks().getFirst();
-        var head =
-                result.outcome().isDone() && briefing.tone() == Tone.CAUTION
-                        ? first
-                        : briefing.head();
+        var first = result.remarks().getFirst();
+        var head = result.isDone() && briefing.tone() == Tone.CAUTION ? first : briefing.head();
         invocation.println(BriefingText.remark(head, invocation.messages()));
         BriefingText.lines(briefing, invocation).forEach(invocation::println);
         finished.countDown();

@@ -188,7 +188,7 @@ final class PlanDialogController {
     /// Returns the retry of a change whose steps have all completed, which only reads.
     private Optional<Recheck> recheck() {
         return execution.flatMap(ran ->
-                ran.status().get().result().flatMap(result -> Recheck.of(ran.change(), result)));
+                ran.status().get().outcome().flatMap(result -> Recheck.of(ran.change(), result)));
     }
 
     private void showThatItIsPlanned() {
@@ -253,8 +253,8 @@ final class PlanDialogController {
     private void showBriefing(PlannedChange change, PlanSheet planned) {
         boolean failed =
                 execution
-                        .flatMap(begun -> begun.status().get().result())
-                        .filter(result -> !result.outcome().isDone() && !Recheck.suits(result))
+                        .flatMap(begun -> begun.status().get().outcome())
+                        .filter(result -> !result.isDone() && !Recheck.suits(result))
                         .isPresent();
         var briefing =
                 execution.isEmpty() || failed
@@ -330,7 +330,7 @@ final class PlanDialogController {
 
     private void showStatus(PlanRun running) {
         var status = running.status().get();
-        var ended = status.result();
+        var ended = status.outcome();
         progressText.setText(messages.text(status.said()));
         progress.setProgress(status.share());
         Map<Object, State> states = new HashMap<>();
@@ -350,8 +350,8 @@ final class PlanDialogController {
             }
             var image = cluster.getValue();
             findings.show(ResultBriefings.of(result, key -> StartRemedy.of(key, image)));
-            var own = result.outcome().followUp().map(this::button);
-            var next = offered.getFirst().next().apply(result.outcome()).map(this::button);
+            var own = result.followUp().map(this::button);
+            var next = offered.getFirst().next().apply(result).map(this::button);
             followUps.getChildren().setAll(Stream.concat(own.stream(), next.stream()).toList());
         });
     }

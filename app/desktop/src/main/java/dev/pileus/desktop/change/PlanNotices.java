@@ -4,10 +4,10 @@ import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.desktop.shell.WindowNotice.Choice.Role;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.Recheck;
-import dev.pileus.model.change.RunResult;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.repair.DatabaseRepair;
@@ -55,7 +55,7 @@ final class PlanNotices {
     record Report(
             PlanJob job,
             PlannedChange change,
-            RunResult result,
+            Outcome outcome,
             Consumer<FollowUp> follow,
             Runnable details) {}
 
@@ -70,9 +70,8 @@ final class PlanNotices {
 
     /// Shows the outcome of a change as a notice without buttons, since the user has left its
     /// cluster.
-    void tellUnseen(String cluster, RunResult result) {
-        shell.notices()
-                .add(WindowNotice.of(tone(result), result.outcome().summary()).from(cluster));
+    void tellUnseen(String cluster, Outcome outcome) {
+        shell.notices().add(WindowNotice.of(tone(outcome), outcome.summary()).from(cluster));
     }
 
     /// Removes an entity's outcome notice when its follow-up action, such as Undo, starts.
@@ -94,7 +93,7 @@ final class PlanNotices {
     }
 
     private WindowNotice notice(Report report) {
-        var outcome = report.result().outcome();
+        var outcome = report.outcome();
         var choices = new ArrayList<WindowNotice.Choice>();
         outcome.followUp()
                 .map(next ->
@@ -115,7 +114,7 @@ final class PlanNotices {
                                 outcome.isDone() ? () -> follow(report, next.run()) : next.run()))
                 .ifPresent(choices::add);
         choices.add(WindowNotice.Choice.details(whileShown(report.details())));
-        var notice = new WindowNotice(tone(report.result()), outcome.summary(), choices);
+        var notice = new WindowNotice(tone(outcome), outcome.summary(), choices);
         if (!outcome.isDone()) {
             causes.untilSuccess(notice, report.change());
         } else if (report.change() instanceof DatabaseRepair repair) {
@@ -138,12 +137,11 @@ final class PlanNotices {
 
     /// Returns the severity of an outcome's notice: danger for a failure, otherwise that of its
     /// first remark, so a completed change is not always green.
-    private static Tone tone(RunResult result) {
-        if (result.isPartial()) {
+    private static Tone tone(Outcome outcome) {
+        if (outcome.isPartial()) {
             return Tone.CAUTION;
         }
-        var outcome = result.outcome();
-        return outcome.isDone() || Recheck.suits(result)
+        return outcome.isDone() || Recheck.suits(outcome)
                 ? outcome.remarks().getFirst().tone()
                 : Tone.DANGER;
     }

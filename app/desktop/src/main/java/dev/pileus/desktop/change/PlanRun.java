@@ -6,7 +6,6 @@ import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet.State;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.Recheck;
-import dev.pileus.model.change.RunResult;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.members.ObservedStates;
@@ -54,15 +53,10 @@ final class PlanRun implements PlannedChange.Progress {
     ///
     /// @param share 0 to 1; negative while unknown
     /// @param states the row states that the change has reported
-    /// @param result empty while it runs
-    record Status(
-            Phrase said, double share, Map<Object, State> states, Optional<RunResult> result) {
+    /// @param outcome empty while it runs
+    record Status(Phrase said, double share, Map<Object, State> states, Optional<Outcome> outcome) {
         Status {
             states = Map.copyOf(states);
-        }
-
-        Optional<Outcome> outcome() {
-            return result.map(RunResult::outcome);
         }
 
         /// Converts the status to a cancellable entry of the activity pane.
@@ -169,8 +163,8 @@ final class PlanRun implements PlannedChange.Progress {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    void end(RunResult result) {
+    void end(Outcome outcome) {
         var now = status.get();
-        status.set(new Status(now.said(), 1, result.outcome().states(), Optional.of(result)));
+        status.set(new Status(now.said(), 1, outcome.states(), Optional.of(outcome)));
     }
 }

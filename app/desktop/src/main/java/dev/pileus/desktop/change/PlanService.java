@@ -14,7 +14,6 @@ import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.ResultBriefings;
-import dev.pileus.model.change.RunResult;
 import dev.pileus.model.change.Sources;
 import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.cluster.live.ObservationSink;
@@ -296,11 +295,11 @@ public final class PlanService {
         tasks.start(
                 "carry out a plan for " + subject.name(),
                 work,
-                () -> runner.execute(change, consent, started.run()),
+                () -> runner.run(change, consent, started.run()),
                 result -> ended(started, job.undoes() ? result.asUndo() : result),
                 failure -> {
                     LOG.error("The plan for {} broke off", subject.name(), failure);
-                    ended(started, RunResult.of(brokenOff(subject)));
+                    ended(started, brokenOff(subject));
                 });
     }
 
@@ -331,7 +330,7 @@ public final class PlanService {
         return Outcome.failed(List.of(remark));
     }
 
-    private void ended(RunningPlans.RunningPlan plan, RunResult result) {
+    private void ended(RunningPlans.RunningPlan plan, Outcome result) {
         running.remove(plan);
         plan.run().end(result);
         if (lifetime.hasEnded()) {
@@ -344,7 +343,7 @@ public final class PlanService {
         cluster.addFailed(ResultBriefings.down(result));
         refresh.run();
         endListeners.forEach(listener -> listener.accept(plan.job().subject()));
-        if (result.outcome().isDone()) {
+        if (result.isDone()) {
             notices.succeeded(plan.run().original());
             successListeners.forEach(listener -> listener.accept(plan.run().original()));
         }
@@ -358,7 +357,7 @@ public final class PlanService {
         return new PlanNotices.Report(
                 job,
                 ended.original(),
-                ended.status().get().result().orElseThrow(),
+                ended.status().get().outcome().orElseThrow(),
                 next -> follow(job, next),
                 () -> show(job, Optional.of(ended)));
     }

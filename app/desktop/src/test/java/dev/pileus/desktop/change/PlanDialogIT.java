@@ -9,7 +9,6 @@ import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.theme.Theme;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet;
-import dev.pileus.model.change.RunResult;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.Task;
@@ -116,12 +115,11 @@ class PlanDialogIT {
 
         Desktop.act(() ->
                 execution.end(
-                        RunResult.of(
-                                new Outcome(
-                                        false,
-                                        List.of(remark),
-                                        Map.of(change.steps().getLast(), failed),
-                                        Optional.empty()))));
+                        new Outcome(
+                                false,
+                                List.of(remark),
+                                Map.of(change.steps().getLast(), failed),
+                                Optional.empty())));
 
         assertThat(window.says("No space left")).isTrue();
         assertThat(window.button("#plan-run").getText()).isEqualTo("Try the rest again");

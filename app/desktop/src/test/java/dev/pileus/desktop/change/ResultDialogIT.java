@@ -11,7 +11,6 @@ import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.Recheck;
 import dev.pileus.model.change.ResultBriefings;
-import dev.pileus.model.change.RunResult;
 import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.change.readback.ResultReport;
 import dev.pileus.model.cluster.ClusterImage;
@@ -69,8 +68,7 @@ class ResultDialogIT {
                         .downIf(true);
         var done = List.of(new Remark(Tone.OK, Phrase.verbatim("Evacuated.")));
         var outcome = new Outcome(true, done, Map.of(key, PlanSheet.State.DONE), Optional.empty());
-        var result =
-                RunResult.completed(outcome, new ResultReport(List.of(finding), List.of(), done));
+        var result = outcome.withReport(new ResultReport(List.of(finding), List.of(), done));
         var execution = new PlanRun(plan, Set.of());
         window.folded().open(plan, Optional.of(execution), Language.ENGLISH, Theme.LIGHT);
 
@@ -110,8 +108,8 @@ class ResultDialogIT {
                                         Tone.OK,
                                         Phrase.of("plan.result.evacuate.done", "node1", 0))));
         var result =
-                RunResult.completed(
-                        new Outcome(true, report.completed(), Map.of(), Optional.empty()), report);
+                new Outcome(true, report.completed(), Map.of(), Optional.empty())
+                        .withReport(report);
         var execution = new PlanRun(plan, Set.of());
         window.open(plan, Optional.of(execution), language, Theme.LIGHT);
 

@@ -2,24 +2,33 @@ package dev.pileus.model.change;
 
 import dev.pileus.model.change.PlanSheet.State;
 import dev.pileus.model.change.PlannedChange.FollowUp;
+import dev.pileus.model.change.readback.ResultFinding;
+import dev.pileus.model.change.readback.ResultReport;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The result of running a planned change.
+/// How the run of a plan has ended. The plan returns its own account, to which [PlanRunner] adds
+/// the read-back. The row states and the follow-up stay the plan's own, so that a retry repeats no
+/// completed step.
 ///
 /// @param isDone false if the change was refused or not completed; what remains can be retried
 /// @param remarks at least one; the first summarizes the outcome
 /// @param states the final state, such as done or failed, of each row in the plan dialog's table,
 ///   by row key
+/// @param report empty if the plan was refused, has failed, or states no expected result
+/// @param findings the most serious first; of a failed plan, only the definite differences
 public record Outcome(
         boolean isDone,
         List<Remark> remarks,
         Map<Object, State> states,
-        Optional<FollowUp> followUp) {
+        Optional<FollowUp> followUp,
+        Optional<ResultReport> report,
+        List<ResultFinding> findings) {
     private static final int MAX_DETAIL = 600;
 
     /// The characters kept at the end of a longer detail, where servers put the cause.
@@ -30,11 +39,56 @@ public record Outcome(
     public Outcome {
         remarks = List.copyOf(remarks);
         states = Map.copyOf(states);
+        findings = List.copyOf(findings);
+    }
+
+    /// Creates an outcome of which nothing has been read back.
+    public Outcome(
+            boolean isDone,
+            List<Remark> remarks,
+            Map<Object, State> states,
+            Optional<FollowUp> followUp) {
+        this(isDone, remarks, states, followUp, Optional.empty(), List.of());
     }
 
     /// Returns the outcome of a change that has not been made.
     public static Outcome failed(List<Remark> remarks) {
         return new Outcome(false, remarks, Map.of(), Optional.empty());
+    }
+
+    /// Returns the outcome of a completed plan after its read-back, which decides whether it is
+    /// done.
+    public Outcome withReport(ResultReport read) {
+        boolean silent = read.isAsPlanned() && read.postconditions().isEmpty();
+        return new Outcome(
+                read.isAsPlanned(),
+                read.remarks(),
+                states,
+                followUp,
+                silent ? Optional.empty() : Optional.of(read),
+                read.findings());
+    }
+
+    /// Returns the outcome of a failed plan with the differences of its completed steps.
+    Outcome withDifferences(List<ResultFinding> differences) {
+        var all = new ArrayList<>(remarks);
+        for (var difference : differences) {
+            if (!remarks.contains(difference.remark())) {
+                all.add(difference.remark());
+            }
+        }
+        return new Outcome(false, all, states, followUp, Optional.empty(), differences);
+    }
+
+    /// Returns whether the plan has done its steps without a fault, but they were less than was
+    /// asked for. Such a plan puts a caution before its message of success.
+    public boolean isPartial() {
+        var tones = remarks.stream().map(Remark::tone).toList();
+        return !isDone
+                && report.isEmpty()
+                && findings.isEmpty()
+                && tones.indexOf(Tone.OK) > 0
+                && !tones.contains(Tone.DANGER);
     }
 
     /// Returns this outcome worded for an undo: after a success, its first remark says that the
@@ -49,7 +103,7 @@ public record Outcome(
                 0,
                 new Remark(
                         first.tone(), Phrase.of("plan.undone", first.headline()), first.detail()));
-        return new Outcome(true, all, states, followUp);
+        return new Outcome(true, all, states, followUp, report, findings);
     }
 
     /// Returns the first remark, shortened for a notice; the dialog shows the full text and the

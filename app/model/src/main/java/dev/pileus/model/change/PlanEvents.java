@@ -14,19 +14,18 @@ final class PlanEvents {
 
     /// Returns the event of an outcome; empty for a success that was not read back, of which the
     /// server's own events tell.
-    static Optional<WorkEvent> of(PlannedChange plan, RunResult result) {
-        var outcome = result.outcome();
+    static Optional<WorkEvent> of(PlannedChange plan, Outcome outcome) {
         if (outcome.isDone() && plan instanceof HostChange) {
             return Optional.of(
                     event("repaired", Tone.CAUTION, "ownwork.event.repaired", plan)
                             .withDetail(outcome.remarks().getFirst().sentences()));
         }
-        if (result.isPartial()) {
+        if (outcome.isPartial()) {
             return Optional.of(
                     event("plan-failed", Tone.CAUTION, "ownwork.event.partial", plan)
                             .withDetail(outcome.remarks().getFirst().headline()));
         }
-        return result.report()
+        return outcome.report()
                 .map(report -> of(plan, report))
                 .or(() ->
                         outcome.isDone() ? Optional.empty() : Optional.of(failure(plan, outcome)));

@@ -158,13 +158,9 @@ public final class PlanRunner {
     /// holds the [#refusals]. The results that the plan expects are then read back from the server,
     /// and the outcome is not done if one differs harmfully or cannot be confirmed.
     public Outcome run(PlannedChange plan, Consent consent, Progress progress) {
-        return execute(plan, consent, progress).outcome();
-    }
-
-    public RunResult execute(PlannedChange plan, Consent consent, Progress progress) {
         var refusals = refusals(plan, consent);
         if (!refusals.isEmpty()) {
-            return RunResult.of(Outcome.failed(refusals));
+            return Outcome.failed(refusals);
         }
         var readBack =
                 new ReadBack(
@@ -182,13 +178,13 @@ public final class PlanRunner {
         }
         var result =
                 outcome.isDone()
-                        ? RunResult.completed(outcome, readBack.confirm(outcome.remarks()))
-                        : RunResult.failed(outcome, readBack.differences());
+                        ? outcome.withReport(readBack.confirm(outcome.remarks()))
+                        : outcome.withDifferences(readBack.differences());
         LOG.debug(
                 "The plan ran for {} ms, {} ms of them to read back",
                 Duration.ofNanos(System.nanoTime() - begun).toMillis(),
                 readBack.spent().toMillis());
-        if (result.outcome().isDone()) {
+        if (result.isDone()) {
             completedSteps.remove(plan);
         }
         PlanEvents.of(plan, result).ifPresent(events::publish);

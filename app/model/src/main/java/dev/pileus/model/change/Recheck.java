@@ -7,20 +7,20 @@ import java.util.stream.Collectors;
 
 /// Reads the results of a completed plan back again, and sends no change.
 ///
-/// @param result that of the run whose results differed or were not confirmed
-public record Recheck(PlannedChange change, RunResult result) implements PlannedChange {
+/// @param outcome that of the run whose results differed or were not confirmed
+public record Recheck(PlannedChange change, Outcome outcome) implements PlannedChange {
     public Recheck {
         change = checkedBy(change).orElse(change);
     }
 
     /// Returns whether a plan has completed, and only its read-back keeps it from being done.
-    public static boolean suits(RunResult result) {
-        return !result.outcome().isDone() && result.report().isPresent();
+    public static boolean suits(Outcome outcome) {
+        return !outcome.isDone() && outcome.report().isPresent();
     }
 
     /// Returns the retry that an outcome allows; empty unless it [#suits].
-    public static Optional<Recheck> of(PlannedChange change, RunResult result) {
-        return suits(result) ? Optional.of(new Recheck(change, result)) : Optional.empty();
+    public static Optional<Recheck> of(PlannedChange change, Outcome outcome) {
+        return suits(outcome) ? Optional.of(new Recheck(change, outcome)) : Optional.empty();
     }
 
     /// Returns the plan whose results a recheck reads; empty for any other plan.
@@ -41,8 +41,7 @@ public record Recheck(PlannedChange change, RunResult result) implements Planned
     /// Keeps the undo, but no other offer or row state of the first run, which may be outdated.
     @Override
     public Outcome run(StepContext context, Progress progress) {
-        var outcome = result.outcome();
-        var report = result.report().orElseThrow();
+        var report = outcome.report().orElseThrow();
         context.readBack().expect(report.postconditions());
         return new Outcome(
                 true,

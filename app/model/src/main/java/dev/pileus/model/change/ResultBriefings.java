@@ -25,12 +25,12 @@ public final class ResultBriefings {
     ///
     /// @param remedies returns what starts an instance that is down, if the caller can offer that
     public static Briefing of(
-            RunResult result, Function<InstanceKey, Optional<Effect.Remedy>> remedies) {
-        var remarks = new ArrayList<>(new LinkedHashSet<>(result.outcome().remarks()));
+            Outcome outcome, Function<InstanceKey, Optional<Effect.Remedy>> remedies) {
+        var remarks = new ArrayList<>(new LinkedHashSet<>(outcome.remarks()));
         var head = remarks.removeFirst();
-        var down = result.findings().stream().filter(ResultFinding::down).toList();
-        if (Recheck.suits(result)) {
-            remarks.addFirst(result.report().orElseThrow().problems().getFirst().remark());
+        var down = outcome.findings().stream().filter(ResultFinding::down).toList();
+        if (Recheck.suits(outcome)) {
+            remarks.addFirst(outcome.report().orElseThrow().problems().getFirst().remark());
             var headline =
                     down.isEmpty()
                             ? head.headline()
@@ -55,8 +55,8 @@ public final class ResultBriefings {
     }
 
     /// Returns the instances that do not run although they should.
-    public static List<InstanceKey> down(RunResult result) {
-        return result.findings().stream()
+    public static List<InstanceKey> down(Outcome outcome) {
+        return outcome.findings().stream()
                 .filter(ResultFinding::down)
                 .flatMap(finding -> instance(finding).stream())
                 .toList();
@@ -67,16 +67,15 @@ public final class ResultBriefings {
     }
 
     /// Returns the state to show in each row. A row whose result has a problem gets no tick.
-    public static Map<Object, State> states(RunResult result) {
-        var states = new HashMap<>(result.outcome().states());
-        for (var finding : result.findings().reversed()) {
+    public static Map<Object, State> states(Outcome outcome) {
+        var states = new HashMap<>(outcome.states());
+        for (var finding : outcome.findings().reversed()) {
             if (finding.isProblem()) {
                 var word = finding.down() ? "down" : finding.kind().name();
                 var state = new State(Phrase.of("readback.row." + word), finding.remark().tone());
                 Stream.concat(finding.row().stream(), instance(finding).stream())
                         .filter(row ->
-                                result.outcome().states().getOrDefault(row, State.DONE).tone()
-                                        == Tone.OK)
+                                outcome.states().getOrDefault(row, State.DONE).tone() == Tone.OK)
                         .forEach(row -> states.put(row, state));
             }
         }

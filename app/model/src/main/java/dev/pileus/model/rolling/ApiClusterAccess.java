@@ -12,10 +12,10 @@ import dev.pileus.client.route.SshProblem;
 import dev.pileus.cloud.CephServices;
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.change.RunResult;
 import dev.pileus.model.change.power.InstanceCommand;
 import dev.pileus.model.change.power.ReadinessCheck;
 import dev.pileus.model.change.readback.Poller;
@@ -281,11 +281,10 @@ final class ApiClusterAccess implements ClusterAccess {
     }
 
     @Override
-    public Future<RunResult> start(MemberMaintenance plan, boolean production) {
+    public Future<Outcome> start(MemberMaintenance plan, boolean production) {
         // The run has already compared the plan's cautions with the accepted ones.
         var consent = consent(Consent.to(plan), production);
-        return inBackground(
-                plan.plan().member(), () -> runner.execute(plan, consent, new Unshown()));
+        return inBackground(plan.plan().member(), () -> runner.run(plan, consent, new Unshown()));
     }
 
     @Override

@@ -2,7 +2,7 @@ package dev.pileus.model.rolling;
 
 import dev.pileus.client.route.SshProblem;
 import dev.pileus.cloud.CephServices;
-import dev.pileus.model.change.RunResult;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.power.InstanceCommand;
 import dev.pileus.model.change.power.ReadinessCheck;
 import dev.pileus.model.change.readback.ResultReport;
@@ -85,7 +85,7 @@ interface ClusterAccess {
     <T> T guarded(boolean production, Supplier<T> work);
 
     /// Starts an evacuation or a restore. Cancelling ends the wait, not the server's operation.
-    Future<RunResult> start(MemberMaintenance plan, boolean production);
+    Future<Outcome> start(MemberMaintenance plan, boolean production);
 
     /// Starts to read the results of an evacuation or a restore again.
     Future<ResultReport> readAgain(ResultReport report);

@@ -3,7 +3,7 @@ package dev.pileus.model.rolling;
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.client.login.LoginProblem;
-import dev.pileus.model.change.RunResult;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
@@ -43,7 +43,7 @@ final class MaintenanceSteps implements AutoCloseable {
     private final ReplicaGate replicas;
 
     /// The evacuation or restore that this console has started, kept until its end is recorded.
-    private Optional<Future<RunResult>> own = Optional.empty();
+    private Optional<Future<Outcome>> own = Optional.empty();
 
     /// When the current restore was first refused because the member was still starting.
     private Optional<Instant> startingSince = Optional.empty();
@@ -79,8 +79,8 @@ final class MaintenanceSteps implements AutoCloseable {
                     member,
                     Optional.of(Phrase.verbatim(operation.exceptionNow().toString())));
         }
-        var outcome = operation.resultNow().outcome();
-        var report = operation.resultNow().report();
+        var outcome = operation.resultNow();
+        var report = outcome.report();
         if (report.isPresent()) {
             if (!results.passes(step, member, report.get())) {
                 return false;

@@ -55,7 +55,7 @@ class ReadBackTest {
     void aResultThatHoldsIsDoneAndSaysSo() {
         var result = run(plan(_ -> ResultFinding.holds()));
 
-        assertThat(result.outcome().isDone()).isTrue();
+        assertThat(result.isDone()).isTrue();
         assertThat(verdict(result)).isEqualTo(Verdict.AS_PLANNED);
         assertThat(texts(result)).containsExactly("Done.", "The result is as planned. web runs.");
     }
@@ -64,8 +64,8 @@ class ReadBackTest {
     void aHarmlessDifferenceIsOnlyNoted() {
         var result = run(plan(_ -> ResultFinding.noted(Phrase.verbatim("web is on m3."))));
 
-        assertThat(result.outcome().isDone()).isTrue();
-        assertThat(result.outcome().remarks().getFirst().tone()).isEqualTo(Tone.CAUTION);
+        assertThat(result.isDone()).isTrue();
+        assertThat(result.remarks().getFirst().tone()).isEqualTo(Tone.CAUTION);
         assertThat(texts(result).getFirst()).isEqualTo("Done. web is on m3.");
     }
 
@@ -73,11 +73,11 @@ class ReadBackTest {
     void aDefiniteDifferenceIsNotDoneAtOnceAndKeepsTheUndo() {
         var result = run(plan(_ -> STOPPED));
 
-        assertThat(result.outcome().isDone()).isFalse();
+        assertThat(result.isDone()).isFalse();
         assertThat(verdict(result)).isEqualTo(Verdict.DIFFERS);
         assertThat(texts(result))
                 .containsExactly("1 result differs from the plan. web is stopped. Start it.");
-        assertThat(result.outcome().followUp()).isPresent();
+        assertThat(result.followUp()).isPresent();
         assertThat(timer.now()).isZero();
     }
 
@@ -117,7 +117,7 @@ class ReadBackTest {
                                         ? STOPPED
                                         : ResultFinding.holds()));
 
-        assertThat(result.outcome().isDone()).isFalse();
+        assertThat(result.isDone()).isFalse();
         assertThat(verdict(result)).isEqualTo(Verdict.NOT_CONFIRMED);
     }
 
@@ -147,7 +147,7 @@ class ReadBackTest {
                 };
         var plan = new Sample(List.of(step("a", new Send(sent, List.of(stated)))));
         var first = run(plan);
-        earlier = first.outcome().states();
+        earlier = first.states();
 
         var second = run(plan);
 
@@ -171,17 +171,17 @@ class ReadBackTest {
                         List.of(
                                 step("create", new Send(sent, List.of(stated))),
                                 step("start", start)));
-        earlier = run(plan).outcome().states();
+        earlier = run(plan).states();
         mended.set(true);
 
-        assertThat(run(plan).outcome().isDone()).isTrue();
+        assertThat(run(plan).isDone()).isTrue();
         assertThat(sent).hasValue(1);
     }
 
     @Test
     void aRetryKeepsWhatASkippedStepHadFoundByItself() {
         var plan = new Sample(List.of(step("a", context -> context.readBack().found(STOPPED))));
-        earlier = run(plan).outcome().states();
+        earlier = run(plan).states();
 
         assertThat(verdict(run(plan))).isEqualTo(Verdict.DIFFERS);
     }
@@ -239,7 +239,7 @@ class ReadBackTest {
 
         assertThat(Recheck.suits(first)).isTrue();
         assertThat(texts(second)).containsExactly("Done.", "The result is as planned. web runs.");
-        assertThat(second.outcome().followUp()).isPresent();
+        assertThat(second.followUp()).isPresent();
         assertThat(sent).hasValue(1);
     }
 
@@ -287,7 +287,7 @@ class ReadBackTest {
                         .mapToObj(index -> step("s" + index, new Send(sent, List.of(check))))
                         .toList();
 
-        assertThat(run(new Sample(steps)).outcome().isDone()).isTrue();
+        assertThat(run(new Sample(steps)).isDone()).isTrue();
         assertThat(reads).hasValue(1);
     }
 
@@ -314,22 +314,20 @@ class ReadBackTest {
     void aPlanThatStatesNothingKeepsItsOutcome() {
         var result = run(new Sample(List.of(step("a", _ -> sent.incrementAndGet()))));
 
-        assertThat(result.outcome().isDone()).isTrue();
+        assertThat(result.isDone()).isTrue();
         assertThat(texts(result)).containsExactly("Done.");
     }
 
-    private RunResult run(PlannedChange plan) {
-        return runner.execute(plan, Consent.NONE, new Attempt());
+    private Outcome run(PlannedChange plan) {
+        return runner.run(plan, Consent.NONE, new Attempt());
     }
 
-    private static Verdict verdict(RunResult result) {
+    private static Verdict verdict(Outcome result) {
         return result.report().orElseThrow().verdict();
     }
 
-    private static List<String> texts(RunResult result) {
-        return result.outcome().remarks().stream()
-                .map(one -> ENGLISH.text(one.sentences()))
-                .toList();
+    private static List<String> texts(Outcome result) {
+        return result.remarks().stream().map(one -> ENGLISH.text(one.sentences())).toList();
     }
 
     private Sample plan(Function<Reading, ResultFinding> check) {

@@ -12,7 +12,6 @@ import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.Planner;
-import dev.pileus.model.change.RunResult;
 import dev.pileus.model.change.readback.Poller;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.live.ClientSource;
@@ -72,13 +71,9 @@ public final class LiveRequests implements AutoCloseable, PlannedChange.Progress
         return attempt(plan, this);
     }
 
-    RunResult result(PlannedChange plan) {
-        return result(plan, Poller.Timer.SYSTEM);
-    }
-
-    RunResult result(PlannedChange plan, Poller.Timer timer) {
+    Outcome attempt(PlannedChange plan, Poller.Timer timer) {
         var runner = new PlanRunner(client, () -> ConnectionMark.NONE).withTimer(timer);
-        return runner.execute(plan, Consent.to(plan), this);
+        return runner.run(plan, Consent.to(plan), this);
     }
 
     public Outcome attempt(PlannedChange plan, PlannedChange.Progress progress) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.Instance;
-import dev.pileus.model.change.RunResult;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.readback.FakeTimer;
 import dev.pileus.model.change.readback.Poller;
 import dev.pileus.model.change.readback.ResultReport.Verdict;
@@ -40,18 +40,18 @@ class ReadBackIT {
                 var console = new LiveRequests(Peers.overSocket(cluster, "m1"))) {
             publishWebOnM1(cluster);
 
-            var away = console.result(moveWithoutForecast(console, "m1", "m2"));
+            var away = console.attempt(moveWithoutForecast(console, "m1", "m2"));
             assertThat(verdict(away)).isEqualTo(Verdict.DIFFERS);
-            assertThat(LiveRequests.said(away.outcome().remarks()))
+            assertThat(LiveRequests.said(away.remarks()))
                     .startsWith(
                             "1 result differs from the plan. 192.0.2.7:80/tcp no longer leads to"
                                     + " web: it is published on m1, and web is on m2.");
-            assertThat(away.outcome().followUp()).isPresent();
+            assertThat(away.followUp()).isPresent();
 
-            var home = console.result(moveWithoutForecast(console, "m2", "m1"));
+            var home = console.attempt(moveWithoutForecast(console, "m2", "m1"));
             assertThat(verdict(home)).isEqualTo(Verdict.AS_PLANNED);
 
-            var evacuated = console.result(evacuationWithoutForecast(console));
+            var evacuated = console.attempt(evacuationWithoutForecast(console));
             assertThat(evacuated.report().orElseThrow().problems())
                     .singleElement()
                     .satisfies(one ->
@@ -63,16 +63,16 @@ class ReadBackIT {
                     image.member("m1").orElseThrow().member().status().equals("Evacuated")
                             && image.operations().stream().allMatch(one -> one.isFinished()));
             var restored =
-                    console.result(
+                    console.attempt(
                             console.plan(
                                     new MemberRequest.Restore("m1", RestoreMode.EVERYTHING, "")));
             assertThat(verdict(restored)).isEqualTo(Verdict.AS_PLANNED);
 
             var move = moveWithoutForecast(console, "m1", "m2");
             var exited =
-                    console.result(move, new FirstPause(() -> killInitAndAwaitCleanUp(cluster)));
+                    console.attempt(move, new FirstPause(() -> killInitAndAwaitCleanUp(cluster)));
             assertThat(verdict(exited)).isEqualTo(Verdict.DIFFERS);
-            assertThat(LiveRequests.said(exited.outcome().remarks()))
+            assertThat(LiveRequests.said(exited.remarks()))
                     .contains("web is stopped, though it should run.");
         }
     }
@@ -89,7 +89,7 @@ class ReadBackIT {
                     image.instancesOn("m1").stream().filter(Instance::isRunning).count() == 2);
 
             var result =
-                    console.result(
+                    console.attempt(
                             evacuationWithoutForecast(console),
                             new FirstPause(() -> killInit(cluster)));
 
@@ -159,9 +159,9 @@ class ReadBackIT {
                 commands(console));
     }
 
-    private static Verdict verdict(RunResult result) {
+    private static Verdict verdict(Outcome result) {
         var report = result.report();
-        assertThat(report).as(LiveRequests.said(result.outcome().remarks())).isPresent();
+        assertThat(report).as(LiveRequests.said(result.remarks())).isPresent();
         return report.orElseThrow().verdict();
     }
 

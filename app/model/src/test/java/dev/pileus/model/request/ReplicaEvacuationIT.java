@@ -120,9 +120,9 @@ class ReplicaEvacuationIT {
             assertThat(cautionsOfMove(console, "db2", "db3")).contains("is known to be ready");
             assertThat(cautionsOfMove(console, "db3")).doesNotContain("interrupt");
             awaitRunning(console, "m2");
-            var evacuated = console.result(console.plan(EVACUATE));
+            var evacuated = console.attempt(console.plan(EVACUATE));
             assertThat(evacuated.report())
-                    .as(LiveRequests.said(evacuated.outcome().remarks()))
+                    .as(LiveRequests.said(evacuated.remarks()))
                     .map(ResultReport::isAsPlanned)
                     .contains(true);
             assertThat(instances(cluster))

@@ -262,10 +262,9 @@ class StoredResultsTest implements PlannedChange.Progress {
 
     /// Runs a plan that must end with a verdict, and returns its remarks.
     private String said(Verdict verdict, PlannedChange plan) {
-        var result = new FakeTimer().runner(client).execute(plan, Consent.to(plan), this);
-        var outcome = result.outcome();
+        var outcome = new FakeTimer().runner(client).run(plan, Consent.to(plan), this);
         var said = LiveRequests.said(outcome.remarks());
-        assertThat(result.report().map(ResultReport::verdict)).as(said).contains(verdict);
+        assertThat(outcome.report().map(ResultReport::verdict)).as(said).contains(verdict);
         assertThat(outcome.isDone()).isEqualTo(verdict == Verdict.AS_PLANNED);
         return said;
     }

@@ -22,10 +22,9 @@ record StoredSession(LiveRequests console, SoftAssertions softly) {
     static final StockCommands COMMANDS = new StockCommands(Product.INCUS, "");
 
     void run(PlannedChange plan) {
-        var result = console.result(plan);
-        var outcome = result.outcome();
+        var outcome = console.attempt(plan);
         softly.assertThat(
-                        result.report().stream()
+                        outcome.report().stream()
                                 .flatMap(report -> report.findings().stream())
                                 .map(ResultFinding::kind)
                                 .distinct())

@@ -3,7 +3,6 @@ package dev.pileus.model.rolling;
 import dev.pileus.client.route.SshProblem;
 import dev.pileus.cloud.CephServices;
 import dev.pileus.model.change.Outcome;
-import dev.pileus.model.change.RunResult;
 import dev.pileus.model.change.power.InstanceCommand;
 import dev.pileus.model.change.power.ReadinessCheck;
 import dev.pileus.model.change.readback.ResultFinding;
@@ -291,7 +290,7 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
     }
 
     @Override
-    public synchronized Future<RunResult> start(MemberMaintenance plan, boolean production) {
+    public synchronized Future<Outcome> start(MemberMaintenance plan, boolean production) {
         var member = plan.plan().member();
         boolean leaves = plan.plan() instanceof EvacuationPlan;
         act(leaves ? Step.EVACUATE : Step.RESTORE, member);
@@ -299,14 +298,14 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
         if (!leaves && restoreRefusal.isPresent()) {
             var refusal = new Remark(Tone.DANGER, Phrase.verbatim(restoreRefusal.get()));
             return CompletableFuture.completedFuture(
-                    RunResult.of(new Outcome(false, List.of(refusal), Map.of(), Optional.empty())));
+                    new Outcome(false, List.of(refusal), Map.of(), Optional.empty()));
         }
         expect(
                 leaves != evacuated.contains(member) && !down.contains(member),
                 "wrong state of " + member);
         underway.put(member, (leaves ? "Evacuating" : "Restoring") + " cluster member");
         evacuated.add(member);
-        var result = new CompletableFuture<RunResult>();
+        var result = new CompletableFuture<Outcome>();
         after(
                 2,
                 () -> {
@@ -318,8 +317,7 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
                     var remark =
                             new Remark(Tone.NEUTRAL, Phrase.verbatim(fails ? "disk full" : "done"));
                     var own = new Outcome(!fails, List.of(remark), Map.of(), Optional.empty());
-                    result.complete(
-                            fails ? RunResult.of(own) : RunResult.completed(own, readBack(remark)));
+                    result.complete(fails ? own : own.withReport(readBack(remark)));
                 });
         return result;
     }

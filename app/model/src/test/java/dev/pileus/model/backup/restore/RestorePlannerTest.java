@@ -10,7 +10,6 @@ import dev.pileus.model.backup.store.BackupOmission;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanEffects;
 import dev.pileus.model.change.Planner;
-import dev.pileus.model.change.RunResult;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.change.readback.ResultFinding;
@@ -122,10 +121,10 @@ class RestorePlannerTest extends RestoreScene {
         var unconfirmed =
                 plan.conclude(steps, Optional.of(new ResultReport(findings, List.of(), List.of())));
 
-        assertThat(RunResult.of(confirmed).isPartial()).isTrue();
+        assertThat(confirmed.isPartial()).isTrue();
         assertThat(texts(confirmed.remarks()))
                 .contains("From backup", "were restored: data. Not restored: web.");
-        assertThat(RunResult.of(unconfirmed).isPartial()).isFalse();
+        assertThat(unconfirmed.isPartial()).isFalse();
         assertThat(texts(unconfirmed.remarks()))
                 .contains("data was not read.", "Not restored: web.")
                 .doesNotContain("Restored", "were restored");

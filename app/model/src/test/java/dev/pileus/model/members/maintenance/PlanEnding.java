@@ -23,9 +23,8 @@ public record PlanEnding(boolean completed, Optional<ResultReport.Verdict> verdi
 
     static PlanEnding of(PlanRunner runner, PlannedChange plan) {
         try {
-            var result = runner.execute(plan, Consent.to(plan), new Unobserved());
-            var outcome = result.outcome();
-            var report = result.report();
+            var outcome = runner.run(plan, Consent.to(plan), new Unobserved());
+            var report = outcome.report();
             return new PlanEnding(
                     outcome.isDone() || report.isPresent(),
                     report.map(ResultReport::verdict),
