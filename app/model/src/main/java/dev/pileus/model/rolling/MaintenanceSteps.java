@@ -2,7 +2,8 @@ package dev.pileus.model.rolling;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
-import dev.pileus.client.login.LoginProblem;
+import dev.pileus.client.ClientException;
+import dev.pileus.client.Failure;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.StockCommands;
@@ -13,6 +14,7 @@ import dev.pileus.model.rolling.Hold.Choice;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.MemberRun.StepState;
 import dev.pileus.model.text.Language;
+import dev.pileus.model.text.LoginTexts;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -74,10 +76,7 @@ final class MaintenanceSteps implements AutoCloseable {
         }
         if (operation.state() != Future.State.SUCCESS) {
             LOG.error("{} of {} broke off", step, member.name(), operation.exceptionNow());
-            return rejoin(
-                    step,
-                    member,
-                    Optional.of(Phrase.verbatim(operation.exceptionNow().toString())));
+            return rejoin(step, member, Optional.of(describe(operation.exceptionNow())));
         }
         var outcome = operation.resultNow();
         var report = outcome.report();
@@ -93,6 +92,13 @@ final class MaintenanceSteps implements AutoCloseable {
         return outcome.isDone()
                 ? complete(step, member, context.cluster()::survey, outcome.summary())
                 : rejoin(step, member, Optional.of(words));
+    }
+
+    private static Phrase describe(Throwable thrown) {
+        return thrown instanceof ClientException failed
+                        && failed.failure() instanceof Failure.LoginFailed login
+                ? LoginTexts.of(login)
+                : Phrase.verbatim(thrown.toString());
     }
 
     /// Ends a step that the server has completed, once the member's instances are ready.
@@ -215,7 +221,7 @@ final class MaintenanceSteps implements AutoCloseable {
                     one -> baseline.accepts(RunBaseline.returning(member, InstanceKey.of(one))));
         }
         // A lapse of the login ends only the wait, not the operation.
-        if (failure.isPresent() && LoginProblem.in(ENGLISH.text(failure.get())).isEmpty()) {
+        if (failure.isPresent() && !LoginTexts.isIn(failure.get())) {
             return end(step, member, StepState.Status.FAILED, failure.get());
         }
         var goal = step == Step.EVACUATE ? MemberStatus.EVACUATED : MemberStatus.ONLINE;

@@ -81,7 +81,7 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
     final List<WorkEvent> reported = new ArrayList<>();
     boolean refusesProgress;
     ConnectionMark mark = ConnectionMark.NONE;
-    Optional<String> restoreRefusal = Optional.empty();
+    Optional<Phrase> restoreRefusal = Optional.empty();
     boolean tellsUptime = true;
     String leader = "m1";
     BiFunction<String, String, Reply> scripts =
@@ -296,7 +296,7 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
         act(leaves ? Step.EVACUATE : Step.RESTORE, member);
         plans.add(plan);
         if (!leaves && restoreRefusal.isPresent()) {
-            var refusal = new Remark(Tone.DANGER, Phrase.verbatim(restoreRefusal.get()));
+            var refusal = new Remark(Tone.DANGER, restoreRefusal.get());
             return CompletableFuture.completedFuture(
                     new Outcome(false, List.of(refusal), Map.of(), Optional.empty()));
         }

@@ -9,6 +9,7 @@ import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.RollingRequest.Job;
 import dev.pileus.model.text.LoginTexts;
+import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,7 @@ class MaintenanceStepsTest {
 
     @Test
     void repeatsARestoreUntilTheMemberHasStarted() {
-        cluster.restoreRefusal = Optional.of("not started yet");
+        cluster.restoreRefusal = Optional.of(Phrase.verbatim("not started yet"));
         console.until(_ -> cluster.done(Step.RESTORE).size() == 3);
 
         cluster.restoreRefusal = Optional.empty();
@@ -46,7 +47,7 @@ class MaintenanceStepsTest {
     void startsWhatARestoreStoppedWhileNoConsoleWatched() {
         var idle = displaced(Guest.stopped("idle"));
         cluster.extras = scene -> scene.add(idle).add(displaced(Guest.running("web")));
-        cluster.restoreRefusal = Optional.of("disk full");
+        cluster.restoreRefusal = Optional.of(Phrase.verbatim("disk full"));
         console.until(_ -> cluster.done(Step.RESTORE).size() == 1);
 
         cluster.extras = scene -> scene.add(idle).add(displaced(Guest.stopped("web")));
@@ -78,7 +79,12 @@ class MaintenanceStepsTest {
     @Test
     void doesNotFailAStepForALapseOfTheLogin() {
         cluster.restoreRefusal =
-                Optional.of(LoginTexts.of(LoginProblem.ENDED, "")).map(FakeConsole.ENGLISH::text);
+                Optional.of(
+                        Phrase.of(
+                                "plan.result.words",
+                                "m4",
+                                "POST /1.0",
+                                LoginTexts.of(LoginProblem.ENDED, "")));
         console.until(_ -> cluster.done(Step.RESTORE).size() == 1);
         cluster.restoreRefusal = Optional.empty();
         console.finish();
@@ -87,14 +93,14 @@ class MaintenanceStepsTest {
 
     @Test
     void pausesIfTheMemberNeverStarts() {
-        cluster.restoreRefusal = Optional.of("not started yet");
+        cluster.restoreRefusal = Optional.of(Phrase.verbatim("not started yet"));
 
         assertThat(console.reason()).contains("not started yet");
     }
 
     @Test
     void doesNotRepeatAfterAnotherRefusal() {
-        cluster.restoreRefusal = Optional.of("disk full");
+        cluster.restoreRefusal = Optional.of(Phrase.verbatim("disk full"));
 
         assertThat(console.reason()).contains("disk full");
         assertThat(cluster.done(Step.RESTORE)).hasSize(1);

@@ -1,8 +1,5 @@
 package dev.pileus.client.login;
 
-import java.util.Optional;
-import java.util.stream.Stream;
-
 /// The reason why a request has no usable login.
 public enum LoginProblem {
     /// There never was a login, or it has expired or was revoked. Only a new one helps.
@@ -20,11 +17,6 @@ public enum LoginProblem {
 
     LoginProblem(String text) {
         this.text = text;
-    }
-
-    /// Finds the problem that an English error text reports.
-    public static Optional<LoginProblem> in(String words) {
-        return Stream.of(values()).filter(problem -> words.contains(problem.text)).findFirst();
     }
 
     /// Returns an English sentence about this problem.
