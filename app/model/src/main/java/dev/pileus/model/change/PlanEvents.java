@@ -15,7 +15,7 @@ final class PlanEvents {
     /// Returns the event of an outcome; empty for a success that was not read back, of which the
     /// server's own events tell.
     static Optional<WorkEvent> of(PlannedChange plan, Outcome outcome) {
-        if (outcome.isDone() && plan instanceof HostChange) {
+        if (outcome.isDone() && plan.changesHosts()) {
             return Optional.of(
                     event("repaired", Tone.CAUTION, "ownwork.event.repaired", plan)
                             .withDetail(outcome.remarks().getFirst().sentences()));

@@ -79,6 +79,26 @@ public interface PlannedChange {
         return false;
     }
 
+    /// Returns whether the plan works on the hosts and not through the API. No lifecycle event
+    /// tells of it, so the runner also reports its success to the history.
+    default boolean changesHosts() {
+        return false;
+    }
+
+    /// Returns one untranslated line for each thing that the plan relies on and that its rows do
+    /// not tell from others of the same name, such as an archive: the name, and a checksum or a
+    /// creation time. A plan file is applied only while they are the same.
+    default List<String> identities() {
+        return List.of();
+    }
+
+    /// Returns whether the plan continues an interrupted run of the same request, and loses nothing
+    /// beyond what was accepted for that. Its plan file can then be applied again, although the run
+    /// has changed the cluster.
+    default boolean resumes() {
+        return false;
+    }
+
     /// Returns the title for the activity pane; empty if the pane already shows the server's own
     /// operation.
     default Optional<Phrase> activity() {
@@ -98,6 +118,20 @@ public interface PlannedChange {
 
     /// Receives the progress of a running change; may be called on any thread.
     interface Progress {
+        /// Discards all reports, and never cancels.
+        Progress NONE =
+                new Progress() {
+                    @Override
+                    public void tell(Phrase what, double share) {
+                        // Discards the activity.
+                    }
+
+                    @Override
+                    public void tell(Object row, State state) {
+                        // Discards the state, which the outcome holds too.
+                    }
+                };
+
         /// Reports the current activity and the completed fraction.
         ///
         /// @param share 0 to 1; negative while unknown

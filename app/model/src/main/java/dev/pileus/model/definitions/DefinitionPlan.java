@@ -6,7 +6,6 @@ import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.Effect;
-import dev.pileus.model.change.Identifying;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
@@ -47,7 +46,7 @@ public record DefinitionPlan(
         List<String> silent,
         StockCommands commands,
         DiskReview disks)
-        implements StepPlan, Identifying {
+        implements StepPlan {
 
     public static DefinitionPlan of(
             DefinitionRequest wanted,

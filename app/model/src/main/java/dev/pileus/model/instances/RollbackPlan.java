@@ -2,7 +2,6 @@ package dev.pileus.model.instances;
 
 import dev.pileus.client.ClientException;
 import dev.pileus.model.change.DataIdentity;
-import dev.pileus.model.change.Identifying;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanWrapper;
@@ -20,7 +19,7 @@ import java.util.Optional;
 /// Restores a snapshot on a pool that must delete the later ones for it. Refuses unless the server
 /// may delete them, since LXD and Incus 6.0 refuse only after they have stopped the instance.
 public record RollbackPlan(StepPlan draft, LaterSnapshots need, LaterSnapshots.Found later)
-        implements StepPlan, PlanWrapper, Identifying {
+        implements StepPlan, PlanWrapper {
 
     /// Returns the draft itself, unless it restores a snapshot on such a pool.
     public static PlannedChange of(ChangeRequest request, PlannedChange draft, PlanFacts facts) {

@@ -3,11 +3,9 @@ package dev.pileus.model.join;
 import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.Affecting;
 import dev.pileus.model.change.Effect;
-import dev.pileus.model.change.Identifying;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange.Progress;
-import dev.pileus.model.change.Resuming;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
@@ -48,7 +46,7 @@ public record MembershipPlan(
         Optional<JoinRun> work,
         List<Step> steps,
         boolean resumes)
-        implements StepPlan, Affecting, Identifying, Resuming {
+        implements StepPlan, Affecting {
 
     public MembershipPlan {
         checks = checks.stream().distinct().sorted(Comparator.comparing(JoinCheck::level)).toList();

@@ -3,7 +3,6 @@ package dev.pileus.model.planfile;
 import dev.pileus.api.Instance;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.model.backup.restore.RestoreNamesakes;
-import dev.pileus.model.change.Identifying;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
@@ -103,13 +102,11 @@ final class Consequences {
                         facts.find(need)
                                 .flatMap(taken -> taken.map(at -> identity(need, at, messages))))
                 .ifPresent(all::add);
-        if (plan instanceof Identifying identifying) {
-            identifying.identities().stream()
-                    .map(one ->
-                            new Consequence(
-                                    "identity: " + one,
-                                    messages.text("planfile.fact.identity", one)))
-                    .forEach(all::add);
+        for (var identity : plan.identities()) {
+            all.add(
+                    new Consequence(
+                            "identity: " + identity,
+                            messages.text("planfile.fact.identity", identity)));
         }
         return all;
     }

@@ -4,7 +4,6 @@ import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Progress;
-import dev.pileus.model.change.Resuming;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.power.StopMarks;
 import dev.pileus.model.cluster.ClusterImage;
@@ -105,7 +104,7 @@ public final class PlanApplication {
         } catch (PlanFileException other) {
             return List.of(new Remark(Tone.DANGER, other.words()));
         }
-        if (resumes(plan)) {
+        if (plan.resumes()) {
             return List.of();
         }
         if (earlier.isPresent()) {
@@ -128,10 +127,6 @@ public final class PlanApplication {
                                 Phrase.of(
                                         "planfile.differs", new Phrase.FullMoment(file.savedAt())),
                                 new Phrase.Joined("\n", lines)));
-    }
-
-    private static boolean resumes(PlannedChange plan) {
-        return plan instanceof Resuming resuming && resuming.resumes();
     }
 
     private static Stream<Phrase> lines(String key, List<Consequence> differences) {
@@ -160,7 +155,7 @@ public final class PlanApplication {
     /// request; if that fails, the plan does not run.
     Outcome run(PlannedChange plan, StepContext context, Progress progress) {
         try {
-            if (!applied.begin(file, again || begun || resumes(plan))) {
+            if (!applied.begin(file, again || begun || plan.resumes())) {
                 return Outcome.failed(
                         List.of(remark(applied.of(file).orElse(AppliedPlans.RunRecord.UNKNOWN))));
             }

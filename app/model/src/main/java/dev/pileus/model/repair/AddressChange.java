@@ -4,7 +4,6 @@ import dev.pileus.api.Product;
 import dev.pileus.client.HostAddress;
 import dev.pileus.model.change.Affecting;
 import dev.pileus.model.change.Effect;
-import dev.pileus.model.change.HostChange;
 import dev.pileus.model.change.MicroCloud;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
@@ -34,13 +33,18 @@ public record AddressChange(
         Function<HostAddress, CommandShell> shells,
         AdminCommands commands,
         String copy)
-        implements StepPlan, HostChange {
+        implements StepPlan {
 
     /// Creates a change that reaches each member at its new address, with the user and the options
     /// of one member's shell.
     public static AddressChange bySsh(
             NewAddresses wanted, MemberShell ssh, AdminCommands commands, String copy) {
         return new AddressChange(wanted, address -> ssh.at(address.host()), commands, copy);
+    }
+
+    @Override
+    public boolean changesHosts() {
+        return true;
     }
 
     @Override

@@ -6,7 +6,6 @@ import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.Affecting;
 import dev.pileus.model.change.Effect;
-import dev.pileus.model.change.HostChange;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.StepContext;
@@ -31,7 +30,7 @@ import java.util.function.Function;
 /// @param prober probes the members once more before the daemon is stopped
 public record DatabaseRepair(
         Diagnosis diagnosis, String copy, Function<List<DatabaseMember>, Probes> prober)
-        implements StepPlan, HostChange {
+        implements StepPlan {
     /// The default prober, which a run replaces by one that takes its connection's route.
     private static final Function<List<DatabaseMember>, Probes> NETWORK = AnsweringMembers::probe;
 
@@ -43,6 +42,11 @@ public record DatabaseRepair(
 
     public DatabaseRepair(Diagnosis diagnosis, String copy) {
         this(diagnosis, copy, NETWORK);
+    }
+
+    @Override
+    public boolean changesHosts() {
+        return true;
     }
 
     @Override

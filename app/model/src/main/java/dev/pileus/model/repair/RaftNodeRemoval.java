@@ -2,7 +2,6 @@ package dev.pileus.model.repair;
 
 import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.Effect;
-import dev.pileus.model.change.HostChange;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.text.Remark;
@@ -14,8 +13,12 @@ import java.util.Optional;
 /// @param member the member on which the commands run
 /// @param address the node's `host:port`
 /// @param copy the file name of the database backup
-public record RaftNodeRemoval(Inspection member, String address, String copy)
-        implements StepPlan, HostChange {
+public record RaftNodeRemoval(Inspection member, String address, String copy) implements StepPlan {
+    @Override
+    public boolean changesHosts() {
+        return true;
+    }
+
     @Override
     public String key() {
         return "repair.leftover.";

@@ -14,8 +14,7 @@ import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanRunner;
-import dev.pileus.model.change.PlanSheet;
-import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.power.InstanceCommand;
 import dev.pileus.model.change.power.ReadinessCheck;
 import dev.pileus.model.change.readback.Poller;
@@ -284,7 +283,7 @@ final class ApiClusterAccess implements ClusterAccess {
     public Future<Outcome> start(MemberMaintenance plan, boolean production) {
         // The run has already compared the plan's cautions with the accepted ones.
         var consent = consent(Consent.to(plan), production);
-        return inBackground(plan.plan().member(), () -> runner.run(plan, consent, new Unshown()));
+        return inBackground(plan.plan().member(), () -> runner.run(plan, consent, Progress.NONE));
     }
 
     @Override
@@ -351,18 +350,5 @@ final class ApiClusterAccess implements ClusterAccess {
 
     private static RollingRunner.RefusedException refused(ClientException failure) {
         return new RollingRunner.RefusedException(ErrorTexts.of(failure));
-    }
-
-    private static final class Unshown implements PlannedChange.Progress {
-        @Override
-        public void tell(Phrase what, double share) {
-            // Ignores the progress: the activity pane shows the server's operation.
-        }
-
-        @Override
-        public void tell(Object row, PlanSheet.State state) {
-            // Ignores the progress of the plan's individual steps: the activity pane shows the
-            // server's operation.
-        }
     }
 }

@@ -1,6 +1,5 @@
 package dev.pileus.model.transfer;
 
-import dev.pileus.model.change.Identifying;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
@@ -8,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// A plan that the source's runner runs, and that also changes another cluster.
-public interface CrossClusterPlan extends StepPlan, Identifying {
+public interface CrossClusterPlan extends StepPlan {
     TransferTarget target();
 
     /// Returns the statements about data that the user must confirm.

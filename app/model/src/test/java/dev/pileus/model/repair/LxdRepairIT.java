@@ -9,8 +9,7 @@ import dev.pileus.api.Product;
 import dev.pileus.client.ServerClient;
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.PlanRunner;
-import dev.pileus.model.change.PlanSheet;
-import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.Peers;
@@ -23,7 +22,6 @@ import dev.pileus.model.hosts.AdminCommands;
 import dev.pileus.model.hosts.CommandShell;
 import dev.pileus.model.hosts.MemberShell;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
-import dev.pileus.model.text.Phrase;
 import dev.pileus.testkit.FreePorts;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.OwnCluster;
@@ -146,7 +144,7 @@ class LxdRepairIT {
     private static void run(StepPlan plan, ServerClient client) {
         var outcome =
                 new PlanRunner(client, () -> ConnectionMark.NONE)
-                        .run(plan, Consent.to(plan), new Unobserved());
+                        .run(plan, Consent.to(plan), Progress.NONE);
         assertThat(outcome.isDone())
                 .as(
                         outcome.remarks().stream()
@@ -182,18 +180,6 @@ class LxdRepairIT {
                 }
             }
             return new MemberShell.Result(0, "");
-        }
-    }
-
-    private record Unobserved() implements PlannedChange.Progress {
-        @Override
-        public void tell(Phrase what, double share) {
-            // not shown
-        }
-
-        @Override
-        public void tell(Object row, PlanSheet.State state) {
-            // not shown
         }
     }
 }

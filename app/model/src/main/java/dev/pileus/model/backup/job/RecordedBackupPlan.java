@@ -6,7 +6,6 @@ import dev.pileus.model.backup.run.BackupPlan;
 import dev.pileus.model.backup.store.StoredBackup;
 import dev.pileus.model.change.Affecting;
 import dev.pileus.model.change.Effect;
-import dev.pileus.model.change.Identifying;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
@@ -32,7 +31,7 @@ public record RecordedBackupPlan(
         Retention retention,
         List<RetentionDecision> forecast,
         Supplier<RunRecorder> recording)
-        implements PlannedChange, Identifying, Affecting {
+        implements PlannedChange, Affecting {
     /// Returns this plan for a run whose recording has begun.
     RecordedBackupPlan recordedBy(RunRecorder begun) {
         return new RecordedBackupPlan(backup, retention, forecast, () -> begun);

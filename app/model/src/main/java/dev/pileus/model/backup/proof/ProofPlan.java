@@ -7,7 +7,6 @@ import dev.pileus.model.backup.store.BackupItem;
 import dev.pileus.model.backup.store.BackupOmission;
 import dev.pileus.model.backup.store.ItemTitles;
 import dev.pileus.model.backup.store.StoredBackup;
-import dev.pileus.model.change.Identifying;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
@@ -29,7 +28,7 @@ import java.util.stream.Stream;
 
 /// Tests the chosen archives of instances. Succeeds only if all that was asked for has passed its
 /// check or has started from an archive of one moment, and nothing is left behind.
-public final class ProofPlan implements PlannedChange, Identifying {
+public final class ProofPlan implements PlannedChange {
     private static final int NAMED = 10;
 
     private final BackupChoice choice;

@@ -9,7 +9,6 @@ import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.Affecting;
 import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.Effect;
-import dev.pileus.model.change.Identifying;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.ClusterImage;
@@ -31,7 +30,7 @@ import java.util.stream.Stream;
 /// @param target empty if the instance is gone
 record PutBackPlan(
         PutBackRequest request, PutBackTask task, Optional<DataIdentity> target, boolean running)
-        implements StepPlan, Identifying, Affecting {
+        implements StepPlan, Affecting {
     private static final int ROWS = 500;
     private static final int NAMED = 5;
 

@@ -2,7 +2,6 @@ package dev.pileus.model.backup.restore;
 
 import dev.pileus.model.backup.store.StoredBackup;
 import dev.pileus.model.change.Footprint;
-import dev.pileus.model.change.Identifying;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.StepContext;
@@ -38,7 +37,7 @@ public record BackupRestorePlan(
         RestoreJournal journal,
         Findings findings,
         Footprint footprint)
-        implements StepPlan, Identifying {
+        implements StepPlan {
     /// What the plan and its result say about the archives.
     ///
     /// @param backups the IDs of those that hold them

@@ -2,7 +2,6 @@ package dev.pileus.model.backup.retention;
 
 import dev.pileus.model.change.Affecting;
 import dev.pileus.model.change.Effect;
-import dev.pileus.model.change.Identifying;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
@@ -28,7 +27,7 @@ import java.util.stream.Stream;
 ///
 /// @param unfinished whether an earlier deletion has not yet freed its room
 public record PrunePlan(Retention retention, List<RetentionDecision> shown, boolean unfinished)
-        implements PlannedChange, Identifying, Affecting {
+        implements PlannedChange, Affecting {
     public PrunePlan {
         shown = List.copyOf(shown);
     }

@@ -3,8 +3,8 @@ package dev.pileus.model.join.token;
 import dev.pileus.client.ClientException;
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.PlanRunner;
-import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.connections.Connector;
@@ -74,7 +74,7 @@ public final class JoinRunner {
     ///
     /// @return why it was refused or has failed; empty if it is done
     public Optional<Phrase> attempt(PlannedChange plan, Consent consent) {
-        var outcome = runner.run(plan, consent, new Unobserved());
+        var outcome = runner.run(plan, consent, Progress.NONE);
         if (outcome.isDone()) {
             return Optional.empty();
         }
@@ -87,18 +87,6 @@ public final class JoinRunner {
         var failure = attempt(plan, consent);
         if (failure.isPresent()) {
             throw new FailedException(failure.get());
-        }
-    }
-
-    private record Unobserved() implements PlannedChange.Progress {
-        @Override
-        public void tell(Phrase what, double share) {
-            // Ignores the progress: the wizard reads it from the cached cluster state.
-        }
-
-        @Override
-        public void tell(Object row, PlanSheet.State state) {
-            // Ignores the row's state: the plan has one row, whose state is in the outcome.
         }
     }
 }

@@ -2,7 +2,6 @@ package dev.pileus.model.repair.certificates;
 
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.ErrorTexts;
-import dev.pileus.model.change.Identifying;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanWrapper;
 import dev.pileus.model.change.PlannedChange.Progress;
@@ -24,7 +23,7 @@ import java.util.List;
 /// @param command the stock client's equivalent; empty if the pair is not in files
 record CertificatePlan(
         CertificateChange draft, String command, ClusterCertificateRequest.SavedPins pins)
-        implements StepPlan, PlanWrapper, Identifying {
+        implements StepPlan, PlanWrapper {
 
     @Override
     public String key() {

@@ -1,6 +1,5 @@
 package dev.pileus.model.repair.wayout;
 
-import dev.pileus.model.change.HostChange;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
@@ -11,9 +10,14 @@ import java.util.Optional;
 
 /// The plan of a [WayOut]. Each attempt begins with a new diagnosis, also a retry that skips steps,
 /// since a member may have come back meanwhile.
-interface WayOutPlan extends StepPlan, HostChange {
+interface WayOutPlan extends StepPlan {
     /// Diagnoses again, and returns why the plan no longer applies; blocks.
     Optional<Remark> recheck();
+
+    @Override
+    default boolean changesHosts() {
+        return true;
+    }
 
     @Override
     default Outcome run(StepContext context, Progress progress) {

@@ -17,7 +17,7 @@ import dev.pileus.model.backup.worth.ProofResult.Verdict;
 import dev.pileus.model.backup.worth.ProofResults;
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.PlanRunner;
-import dev.pileus.model.members.maintenance.PlanEnding;
+import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.io.IOException;
@@ -154,8 +154,7 @@ class GoodCopiesTest {
         ArchiveFixture.flip(scenario.backUp(PAUSED, "db"));
         var plan = PrunePlan.of(scenario.keeping(1));
 
-        var outcome =
-                PlanRunner.withoutServer().run(plan, Consent.to(plan), new PlanEnding.Unobserved());
+        var outcome = PlanRunner.withoutServer().run(plan, Consent.to(plan), Progress.NONE);
 
         assertThat(outcome.remarks())
                 .map(remark -> ArchiveFixture.ENGLISH.text(remark.headline()))

@@ -4,12 +4,11 @@ import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.PlanRunner;
-import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.change.readback.ResultReport;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
-import dev.pileus.model.text.Phrase;
 import java.util.Optional;
 
 /// How a plan has ended in the [PlanRunner].
@@ -23,7 +22,7 @@ public record PlanEnding(boolean completed, Optional<ResultReport.Verdict> verdi
 
     static PlanEnding of(PlanRunner runner, PlannedChange plan) {
         try {
-            var outcome = runner.run(plan, Consent.to(plan), new Unobserved());
+            var outcome = runner.run(plan, Consent.to(plan), Progress.NONE);
             var report = outcome.report();
             return new PlanEnding(
                     outcome.isDone() || report.isPresent(),
@@ -34,18 +33,6 @@ public record PlanEnding(boolean completed, Optional<ResultReport.Verdict> verdi
                             .orElse(outcome.remarks().toString()));
         } catch (ClientException failed) {
             return new PlanEnding(false, Optional.empty(), failed.toString());
-        }
-    }
-
-    public record Unobserved() implements PlannedChange.Progress {
-        @Override
-        public void tell(Phrase what, double share) {
-            // Only the outcome is compared.
-        }
-
-        @Override
-        public void tell(Object row, PlanSheet.State state) {
-            // Only the outcome is compared.
         }
     }
 }
