@@ -66,7 +66,10 @@ public sealed interface Headroom {
             case NoTarget(var instances) ->
                     Phrase.of(
                             "health.room.noTarget.detail",
-                            CheckRun.names(instances.stream().map(InstanceKey::title).toList()));
+                            Phrase.firstOf(
+                                    instances.stream().map(InstanceKey::title).toList(),
+                                    HeadroomEstimate.MAX_NAMED,
+                                    ", "));
             case Unknown(var reason) -> reason;
         };
     }

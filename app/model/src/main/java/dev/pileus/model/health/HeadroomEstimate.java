@@ -32,6 +32,9 @@ import java.util.stream.Stream;
 /// Computes [Headroom]: whether the best placement has room for the figures of [MemoryEstimate].
 /// Plans check the same figures on the targets that the server will choose. Not thread-safe.
 final class HeadroomEstimate {
+    /// The number of members or instances that a text names before it counts the rest.
+    static final int MAX_NAMED = 3;
+
     private final Map<String, List<Instance>> instances;
     private final EligibleMembers eligible;
     private final InstancePrediction prediction;
@@ -216,6 +219,8 @@ final class HeadroomEstimate {
     }
 
     private static Headroom untold(List<String> names) {
-        return new Headroom.Unknown(Phrase.of("health.room.untold", CheckRun.names(names)));
+        return new Headroom.Unknown(
+                Phrase.of(
+                        "health.room.untold", Phrase.firstOf(List.copyOf(names), MAX_NAMED, ", ")));
     }
 }

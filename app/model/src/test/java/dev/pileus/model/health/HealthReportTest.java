@@ -132,13 +132,6 @@ class HealthReportTest {
 
         assertThat(report.verdict()).isEqualTo(HealthReport.Verdict.FINE);
         assertThat(report.capacity()).hasSize(1000).allMatch(one -> one.headroom().fits());
-        var before = large.image();
-        large.usedGib.put("m7", 9L);
-        assertThat(HealthWatch.isDue(before, large.image())).as("a change of load waits").isFalse();
-        large.scene.justSilent("m7");
-        assertThat(HealthWatch.isDue(before, large.image()))
-                .as("a silent member does not")
-                .isTrue();
     }
 
     @Test

@@ -1,0 +1,23 @@
+package dev.pileus.model.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.model.forecast.Software;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class HealthWatchTest {
+    @Test
+    void checksALargeClusterAtOnceOnlyForAChangeOfStanding() {
+        var large = new HealthScene(Software.INCUS_NEWEST, "m1", "m2", "m7");
+        IntStream.range(0, 2001).forEach(index -> large.scene.running("m1", "c" + index));
+        var before = large.image();
+
+        large.usedGib.put("m7", 9L);
+        assertThat(HealthWatch.isDue(before, large.image())).as("a change of load waits").isFalse();
+        large.scene.justSilent("m7");
+        assertThat(HealthWatch.isDue(before, large.image()))
+                .as("a silent member does not")
+                .isTrue();
+    }
+}
