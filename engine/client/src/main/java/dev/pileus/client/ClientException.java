@@ -1,6 +1,5 @@
 package dev.pileus.client;
 
-import dev.pileus.client.route.SshProblem;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -86,8 +85,6 @@ public final class ClientException extends RuntimeException {
 
     private static String describe(Failure failure) {
         return switch (failure) {
-            case Failure.Unreachable(_, var detail) when SshProblem.in(detail).isPresent() ->
-                    "no connection (" + detail + ")";
             case Failure.SshFailed(var problem) -> "no connection (" + problem + ")";
             case Failure.Unreachable(var reason, var detail) ->
                     switch (reason) {

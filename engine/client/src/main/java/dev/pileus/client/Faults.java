@@ -72,9 +72,7 @@ final class Faults {
                         .map(SshException::problem)
                         .orElseGet(() ->
                                 new SshProblem(SshProblem.Kind.TUNNEL_BROKEN, host, text(fault)));
-        return new Unreachable(
-                problem.kind() == SshProblem.Kind.TARGET_REFUSES ? Reason.REFUSED : Reason.NETWORK,
-                problem.toString());
+        return new Failure.SshFailed(problem);
     }
 
     static Failure ofLogin(OidcException fault) {

@@ -1,7 +1,6 @@
 package dev.pileus.client;
 
 import dev.pileus.base.Deadline;
-import dev.pileus.client.route.SshProblem;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -89,10 +88,7 @@ final class Transport {
             case Failure.NotAServer n -> 2;
             case Failure.NoAnswer n -> 3;
             case Failure.ConnectionLost c -> 4;
-            case Failure.Unreachable(_, var detail) ->
-                    SshProblem.in(detail).filter(ssh -> !ssh.kind().isOfTarget()).isPresent()
-                            ? 6
-                            : 5;
+            case Failure.Unreachable _ -> 5;
             case Failure.SshFailed(var problem) -> problem.kind().isOfTarget() ? 5 : 6;
             default -> 0;
         };

@@ -106,8 +106,6 @@ public sealed interface Trouble {
     static Trouble of(ClientException failed) {
         var words = failed.reason() + " · " + failed.request() + " · " + failed.endpoint();
         return switch (failed.failure()) {
-            case Failure.Unreachable(_, var detail) when SshProblem.in(detail).isPresent() ->
-                    new SshFailed(SshProblem.in(detail).orElseThrow(), words);
             case Failure.Unreachable(var reason, var detail) ->
                     new Unreachable(Unreachable.Cause.of(reason), words);
             case Failure.SshFailed(var problem) -> new SshFailed(problem, words);

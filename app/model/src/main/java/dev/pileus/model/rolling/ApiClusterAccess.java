@@ -166,11 +166,8 @@ final class ApiClusterAccess implements ClusterAccess {
                     switch (failed.failure()) {
                         case Failure.Refused(var status, _) when status == UNAVAILABLE ->
                                 Standing.WAITING;
-                        case Failure.Unreachable(_, var detail)
-                                when SshProblem.in(detail)
-                                        .filter(ssh -> ssh.kind().isOfRoute())
-                                        .isPresent() ->
-                                Standing.UNKNOWN;
+                        case Failure.SshFailed(var problem) ->
+                                problem.kind().isOfRoute() ? Standing.UNKNOWN : Standing.SILENT;
                         case Failure.Unreachable _, Failure.NoAnswer _, Failure.ConnectionLost _ ->
                                 Standing.SILENT;
                         default -> Standing.UNKNOWN;

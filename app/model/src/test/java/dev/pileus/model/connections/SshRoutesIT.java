@@ -16,7 +16,6 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.client.Timeouts;
 import dev.pileus.client.remotes.FoundRemotes;
 import dev.pileus.client.route.SshHost;
-import dev.pileus.client.route.SshProblem;
 import dev.pileus.client.route.SshProblem.Kind;
 import dev.pileus.client.route.SshTunnel;
 import dev.pileus.cloud.wire.TlsConnection;
@@ -370,10 +369,8 @@ class SshRoutesIT {
     private static void assertFails(ClientRoute route, String member, Kind kind) {
         var endpoint = Endpoint.parse(cluster.member(member).hostAndPort());
         assertThatThrownBy(() -> FirstContact.presentedOver(route, endpoint, PATIENT))
-                .satisfies(failed ->
-                        assertThat(SshProblem.in(failed.toString()).map(SshProblem::kind))
-                                .as("%s", failed)
-                                .contains(kind));
+                .extracting("failure.problem.kind")
+                .isEqualTo(kind);
     }
 
     private static List<DatabaseMember> members() {

@@ -1,16 +1,11 @@
 package dev.pileus.client.route;
 
 import java.util.Locale;
-import java.util.Optional;
-import java.util.regex.Pattern;
 
-/// Why ssh has made no connection. Its string form travels as the detail of a failure, and [#in]
-/// reads it back.
+/// Why ssh has made no connection.
 ///
 /// @param words the message of ssh
 public record SshProblem(Kind kind, SshHost host, String words) {
-    private static final Pattern TEXT = Pattern.compile("ssh (\\S+): ([a-z ]+) \\[(.*?)](?:\\)|$)");
-
     /// What has failed: the tunnel, or the target behind a working tunnel.
     public enum Kind {
         NOT_INSTALLED,
@@ -43,20 +38,6 @@ public record SshProblem(Kind kind, SshHost host, String words) {
 
         private String label() {
             return name().toLowerCase(Locale.ROOT).replace('_', ' ');
-        }
-    }
-
-    /// Finds a problem in the text of a failure.
-    public static Optional<SshProblem> in(String text) {
-        var parts = TEXT.matcher(text);
-        if (!parts.find()) {
-            return Optional.empty();
-        }
-        try {
-            var kind = Kind.valueOf(parts.group(2).toUpperCase(Locale.ROOT).replace(' ', '_'));
-            return Optional.of(new SshProblem(kind, SshHost.parse(parts.group(1)), parts.group(3)));
-        } catch (IllegalArgumentException otherText) {
-            return Optional.empty();
         }
     }
 

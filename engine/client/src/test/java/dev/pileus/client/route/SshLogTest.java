@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.client.route.SshProblem.Kind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /// The lines are those of OpenSSH 9.2.
 class SshLogTest {
@@ -34,14 +32,6 @@ class SshLogTest {
     @Test
     void aRefusalAtAJumpHostIsNotTheMembers() {
         assertThat(SshLog.ofLogin(HOST, List.of(REFUSED)).kind()).isEqualTo(Kind.TUNNEL_BROKEN);
-    }
-
-    @ParameterizedTest
-    @EnumSource(Kind.class)
-    void aProblemIsFoundInTheTextOfAFailure(Kind kind) {
-        var problem = new SshProblem(kind, HOST, "[fd00::1]:2222 (publickey).");
-        assertThat(SshProblem.in("no connection (" + problem + ") · https://[fd00::2]:8443"))
-                .contains(problem);
     }
 
     private static Kind forwarding(String... lines) {

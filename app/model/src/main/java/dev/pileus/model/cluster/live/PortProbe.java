@@ -125,9 +125,14 @@ public record PortProbe(Result result, Optional<Fingerprint> certificate) {
 
     private static PortProbe unanswered(Optional<Result> doubt, ClientException failed) {
         boolean refused =
-                failed.failure() instanceof Failure.Unreachable(var reason, var detail)
-                        && (reason == Failure.Unreachable.Reason.REFUSED
-                                || detail.contains("SOCKS: Connection refused"));
+                switch (failed.failure()) {
+                    case Failure.Unreachable(var reason, var detail) ->
+                            reason == Failure.Unreachable.Reason.REFUSED
+                                    || detail.contains("SOCKS: Connection refused");
+                    case Failure.SshFailed(var problem) ->
+                            problem.kind() == SshProblem.Kind.TARGET_REFUSES;
+                    default -> false;
+                };
         return new PortProbe(
                 doubt.orElse(refused ? Result.REFUSES : Result.SILENT), Optional.empty());
     }
@@ -143,18 +148,13 @@ public record PortProbe(Result result, Optional<Fingerprint> certificate) {
     /// Classifies a failed connection as a timeout or failure of the proxy; empty if the proxy
     /// works and could not reach the member.
     private static Optional<Result> doubt(Failure failure) {
-        var ssh =
-                failure instanceof Failure.Unreachable(_, var words)
-                        ? SshProblem.in(words)
-                        : Optional.<SshProblem>empty();
-        if (ssh.isPresent()) {
-            return switch (ssh.get().kind()) {
-                case TARGET_REFUSES, TARGET_UNREACHABLE -> Optional.empty();
-                case TARGET_SILENT -> Optional.of(Result.PROXY_SILENT);
-                default -> Optional.of(Result.PROXY_FAILS);
-            };
-        }
         return switch (failure) {
+            case Failure.SshFailed(var problem) ->
+                    switch (problem.kind()) {
+                        case TARGET_REFUSES, TARGET_UNREACHABLE -> Optional.empty();
+                        case TARGET_SILENT -> Optional.of(Result.PROXY_SILENT);
+                        default -> Optional.of(Result.PROXY_FAILS);
+                    };
             case Failure.Unreachable(var _, var detail) when TRIED.matcher(detail).find() ->
                     Optional.empty();
             case Failure.Unreachable(var _, var detail) when TIMED_OUT.matcher(detail).find() ->
