@@ -2,6 +2,7 @@ package dev.pileus.command;
 
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.Outcome;
+import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.Planner;
@@ -11,13 +12,9 @@ import dev.pileus.model.instances.move.ReplicaReadiness;
 import dev.pileus.model.planfile.AppliedPlans;
 import dev.pileus.model.planfile.PlanApplication;
 import dev.pileus.model.planfile.PlanFileException;
-import dev.pileus.model.planfile.PlanFiles;
 import dev.pileus.model.planfile.PlanFormat;
 import dev.pileus.model.planfile.ReopenedPlan;
 import dev.pileus.model.planfile.SavedPlan;
-import dev.pileus.model.planfile.Transfers;
-import dev.pileus.model.request.Contexts;
-import dev.pileus.model.request.Requests;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.transfer.CrossClusterPlan;
@@ -91,8 +88,8 @@ final class ApplyCommand extends ConsoleCommand {
             invocation.println(Phrase.of("command.apply.same"));
             return 0;
         }
-        var consent = options.obtain(plan, cluster, invocation);
-        if (options.asks(plan, cluster)) {
+        var consent = options.obtain(plan.current(), cluster, invocation);
+        if (options.asks(plan.current(), cluster)) {
             // Recomputes the plan: the cluster may have changed while the user answered the
             // prompts.
             plan =
@@ -104,7 +101,7 @@ final class ApplyCommand extends ConsoleCommand {
             refuse(PlanRunner.of(cluster.connection()).refusals(plan, consent), REFUSED);
         }
         var result = new TerminalRun(invocation, plan).carryOut(cluster, consent);
-        return status(plan, result);
+        return status(plan.current(), result);
     }
 
     /// Prints a plan, and fails if no consent would let it run.
@@ -121,7 +118,7 @@ final class ApplyCommand extends ConsoleCommand {
 
     /// Returns the exit status of a run. A move that keeps its original has not succeeded.
     static int status(PlannedChange plan, Outcome result) {
-        boolean kept = Transfers.in(plan).filter(CrossClusterPlan::keepsOriginal).isPresent();
+        boolean kept = plan instanceof CrossClusterPlan transfer && transfer.keepsOriginal();
         return result.isDone() && kept ? CommandFailure.FAILED : TerminalRun.status(result);
     }
 
@@ -138,12 +135,12 @@ final class ApplyCommand extends ConsoleCommand {
         var image =
                 ClusterReading.withServices(
                         cluster, invocation, application.saved().request(), read);
-        var request = Requests.of(application.saved().request());
+        var request = application.saved().request();
         var sources = cluster.sources(invocation);
-        var local = Contexts.local(sources, image);
-        var known = dryRun ? ReplicaReadiness.unasked(request, local) : local;
+        var unread = PlanFacts.of(image, sources.remote());
+        var known = dryRun ? ReplicaReadiness.unasked(request, unread) : unread;
         var facts = Planner.read(request, sources, known);
-        var plan = PlanFiles.INSTANCE.reopen(application, facts, invocation.messages());
+        var plan = application.plan(facts, invocation.messages());
         refuse(plan.objections(), OUTDATED);
         return plan;
     }

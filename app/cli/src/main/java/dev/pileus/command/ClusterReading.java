@@ -16,7 +16,6 @@ import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.status.DoubtTexts;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.MemberRequest;
-import dev.pileus.model.request.Plannable;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -69,7 +68,10 @@ final class ClusterReading {
     /// depend on that. Takes up to the offline threshold. An outage that a run expects is not
     /// waited for.
     private static ClusterImage withOutages(
-            ConnectedCluster cluster, Invocation invocation, Plannable request, ClusterImage image)
+            ConnectedCluster cluster,
+            Invocation invocation,
+            PlanRequest request,
+            ClusterImage image)
             throws InterruptedException {
         var unsure = HiddenOutages.undated(image);
         if (!(request instanceof MemberRequest || request instanceof InstanceRequest.Move)
@@ -91,7 +93,7 @@ final class ClusterReading {
 
     /// Adds what the services say about a member that the request takes away.
     static ClusterImage withServices(
-            ConnectedCluster cluster, Invocation invocation, Plannable request, ClusterImage read)
+            ConnectedCluster cluster, Invocation invocation, PlanRequest request, ClusterImage read)
             throws InterruptedException {
         var image = withOutages(cluster, invocation, request, read);
         boolean leaves =

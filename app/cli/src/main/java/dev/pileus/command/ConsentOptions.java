@@ -2,8 +2,8 @@ package dev.pileus.command;
 
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.planfile.Transfers;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.transfer.CrossClusterPlan;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
@@ -41,9 +41,7 @@ final class ConsentOptions {
     private List<ConsentPrompt> questions(PlannedChange plan, ConnectedCluster cluster) {
         var all = new ArrayList<ConsentPrompt>();
         var statements = plan.acknowledgement().stream();
-        var found = Transfers.in(plan);
-        if (found.isPresent()) {
-            var transfer = found.get();
+        if (plan instanceof CrossClusterPlan transfer) {
             // The other cluster may be marked as production too, which --acknowledge must not
             // confirm.
             transfer.production()

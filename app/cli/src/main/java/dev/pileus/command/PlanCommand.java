@@ -3,14 +3,14 @@ package dev.pileus.command;
 import dev.pileus.api.Project;
 import dev.pileus.model.balance.BalanceLimits;
 import dev.pileus.model.balance.Balancer;
+import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.cluster.state.HeldMemory;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.RestoreMode;
-import dev.pileus.model.request.ChangeRequest;
-import dev.pileus.model.request.Contexts;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.rolling.report.RunWords;
@@ -65,7 +65,7 @@ final class PlanCommand {
         EvacuationMode mode = EvacuationMode.AUTOMATIC;
 
         @Override
-        ChangeRequest request(ConnectedCluster cluster, ClusterImage image) {
+        PlanRequest request(ConnectedCluster cluster, ClusterImage image) {
             return new MemberRequest.Evacuate(known(member, image), mode);
         }
     }
@@ -82,7 +82,7 @@ final class PlanCommand {
         RestoreMode mode = RestoreMode.EVERYTHING;
 
         @Override
-        ChangeRequest request(ConnectedCluster cluster, ClusterImage image) {
+        PlanRequest request(ConnectedCluster cluster, ClusterImage image) {
             return new MemberRequest.Restore(known(member, image), mode, "");
         }
     }
@@ -95,7 +95,7 @@ final class PlanCommand {
         String member = "";
 
         @Override
-        ChangeRequest request(ConnectedCluster cluster, ClusterImage image) {
+        PlanRequest request(ConnectedCluster cluster, ClusterImage image) {
             return new MemberRequest.Remove(known(member, image));
         }
     }
@@ -120,7 +120,7 @@ final class PlanCommand {
         String project = "";
 
         @Override
-        ChangeRequest request(ConnectedCluster cluster, ClusterImage image) {
+        PlanRequest request(ConnectedCluster cluster, ClusterImage image) {
             var chosen =
                     Stream.of(project, cluster.connection().connection().project())
                             .filter(name -> !name.isEmpty())
@@ -176,7 +176,7 @@ final class PlanCommand {
                     invocation.println(summary);
                     invocation.println("");
                 }
-                var facts = Contexts.local(cluster.sources(invocation), image);
+                var facts = PlanFacts.of(image, cluster.sources(invocation).remote());
                 return output.save(proposal.request(), facts, cluster, invocation);
             }
         }

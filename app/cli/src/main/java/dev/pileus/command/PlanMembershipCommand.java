@@ -3,7 +3,6 @@ package dev.pileus.command;
 import dev.pileus.model.change.Planner;
 import dev.pileus.model.join.MembershipRequest;
 import dev.pileus.model.join.server.JoinTarget;
-import dev.pileus.model.request.Contexts;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -58,11 +57,7 @@ abstract class PlanMembershipCommand extends ConsoleCommand {
             var sources = cluster.sources(invocation);
             var identified = MembershipRequest.identify(name, server, token, sources, image);
             var request = request(new JoinTarget(name, identified, address, settings), invocation);
-            return output.save(
-                    request,
-                    Planner.read(request, sources, Contexts.local(sources, image)),
-                    cluster,
-                    invocation);
+            return output.save(request, Planner.read(request, sources, image), cluster, invocation);
         }
     }
 

@@ -5,10 +5,9 @@ import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.Planner;
 import dev.pileus.model.planfile.PlanFileException;
-import dev.pileus.model.planfile.PlanFiles;
 import dev.pileus.model.planfile.PlanFormat;
 import dev.pileus.model.planfile.PlannedCluster;
-import dev.pileus.model.request.Requests;
+import dev.pileus.model.planfile.SavedPlan;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,9 +69,7 @@ final class PlanOutput {
         }
         try {
             var identity = PlannedCluster.of(cluster.name(), cluster.connection(), image);
-            var file =
-                    PlanFiles.INSTANCE.save(
-                            Requests.plannable(request), facts, identity, invocation.messages());
+            var file = SavedPlan.of(request, facts, identity, invocation.messages());
             if (piped) {
                 invocation.out().print(PlanFormat.asciiText(file));
             } else {

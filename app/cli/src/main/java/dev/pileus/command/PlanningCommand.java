@@ -1,9 +1,8 @@
 package dev.pileus.command;
 
+import dev.pileus.model.change.PlanRequest;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.request.ChangeRequest;
-import dev.pileus.model.request.Contexts;
-import dev.pileus.model.request.Requests;
 import picocli.CommandLine.Mixin;
 
 /// The base of the subcommands of `pileus plan`: reads the cluster, prints the plan and saves it.
@@ -15,7 +14,7 @@ abstract class PlanningCommand extends ConsoleCommand {
     /// Returns the change request that the command-line arguments describe.
     ///
     /// @throws CommandFailure if they name a member or instance that does not exist
-    abstract ChangeRequest request(ConnectedCluster cluster, ClusterImage image);
+    abstract PlanRequest request(ConnectedCluster cluster, ClusterImage image);
 
     @Override
     protected final int run(Invocation invocation) throws InterruptedException {
@@ -23,8 +22,8 @@ abstract class PlanningCommand extends ConsoleCommand {
             var read = ClusterReading.fresh(cluster, invocation);
             var request = request(cluster, read);
             var image = ClusterReading.withServices(cluster, invocation, request, read);
-            var facts = Contexts.read(request, cluster.sources(invocation), image);
-            return output.save(Requests.of(request), facts, cluster, invocation);
+            var facts = Planner.read(request, cluster.sources(invocation), image);
+            return output.save(request, facts, cluster, invocation);
         }
     }
 }

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.client.ClientSettings;
 import dev.pileus.client.ServerClient;
 import dev.pileus.model.backup.store.SavedSettings;
+import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.live.FreshImage;
-import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.request.SettingsRequest;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;
@@ -107,7 +107,7 @@ class BackupSettingsIT {
                                 api, Set.of(), Duration.ofMinutes(1), InstantSource.system());
                 var plan =
                         SettingsRequest.of(image, "core.metrics_authentication", "")
-                                .draft(image, PlanningContext.of(""));
+                                .draft(PlanFacts.of(image, ""));
                 ((StepPlan) plan).steps().getFirst().task().run(StepContext.detached(api));
             }
             assertThat(site.client("config show"))

@@ -11,7 +11,10 @@ import dev.pileus.model.backup.job.BackupSetup;
 import dev.pileus.model.backup.retention.RetentionPolicy;
 import dev.pileus.model.backup.store.BackupScope;
 import dev.pileus.model.change.Consent;
+import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.change.Sources;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
@@ -22,9 +25,6 @@ import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.instances.copies.CopyRequest;
 import dev.pileus.model.request.DefinitionChange;
 import dev.pileus.model.request.InstanceRequest;
-import dev.pileus.model.request.Plannable;
-import dev.pileus.model.request.PlanningContext;
-import dev.pileus.model.request.Requests;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.RealCluster;
@@ -109,10 +109,10 @@ class BackupAgeIT {
 
     private static void assertNamesWhatIsDestroyed(ClusterImage image) {
         var web = new InstanceKey("default", "web");
-        Function<Plannable, String> age =
+        Function<PlanRequest, String> age =
                 request ->
                         BackupAge.of(
-                                        request.plan(image, PlanningContext.of("")),
+                                        Planner.plan(request, PlanFacts.of(image, "")),
                                         image,
                                         image.takenAt())
                                 .toString();
@@ -124,7 +124,7 @@ class BackupAgeIT {
 
         assertThat(age.apply(new InstanceRequest.Revert(web, "snap0")))
                 .contains("backupjob.plan.age");
-        assertThat(age.apply(Requests.plannable(rebuild))).contains("backupjob.plan.age");
+        assertThat(age.apply(rebuild)).contains("backupjob.plan.age");
         assertThat(age.apply(new DefinitionChange.Delete(List.of(new Entity.Project("default")))))
                 .contains("backupjob.plan.settings");
         assertThat(age.apply(new DefinitionChange.Delete(List.of(pool))))

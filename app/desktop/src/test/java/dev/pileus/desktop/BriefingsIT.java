@@ -7,7 +7,6 @@ import dev.pileus.desktop.base.FxThread;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.request.DefinitionChange;
-import dev.pileus.model.request.Requests;
 import dev.pileus.model.text.Language;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;
@@ -102,10 +101,7 @@ class BriefingsIT {
                 new DefinitionRequest(
                         kind, project, "second", type, "", Map.of(), Map.of(), false, List.of());
         Desktop.act(() ->
-                window.console()
-                        .shell()
-                        .actions()
-                        .propose(Requests.of(new DefinitionChange.Define(wanted))));
+                window.console().shell().actions().propose(new DefinitionChange.Define(wanted)));
     }
 
     private static void assertReview(LiveConsole window, String job, String text, String cancel) {

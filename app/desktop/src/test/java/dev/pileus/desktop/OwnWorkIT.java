@@ -9,7 +9,9 @@ import dev.pileus.client.Endpoint;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.connections.wizard.ConnectServices;
 import dev.pileus.model.change.Consent;
+import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.state.OwnWork;
@@ -26,7 +28,6 @@ import dev.pileus.model.history.HistoryQuery;
 import dev.pileus.model.hosts.HostAccess;
 import dev.pileus.model.hosts.HostCommands;
 import dev.pileus.model.request.DefinitionChange;
-import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.rolling.RollingPlan;
 import dev.pileus.model.rolling.RollingRequest;
 import dev.pileus.model.rolling.RollingRunner;
@@ -120,8 +121,9 @@ class OwnWorkIT {
                     .until(() ->
                             !new HistoryFolder(directory).of(window.image()).periods().isEmpty());
             var twice =
-                    new DefinitionChange.CreateProfile("default", "twice", "")
-                            .plan(window.image(), PlanningContext.of(""));
+                    Planner.plan(
+                            new DefinitionChange.CreateProfile("default", "twice", ""),
+                            PlanFacts.of(window.image(), ""));
             cluster.client("profile", "create", "twice");
             assertThatThrownBy(() -> PlanRunner.of(connection).runOrThrow(twice, Consent.to(twice)))
                     .hasMessageContaining("exists");

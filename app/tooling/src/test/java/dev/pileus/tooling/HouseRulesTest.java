@@ -171,7 +171,7 @@ class HouseRulesTest {
                             DescribedPredicate.describe(
                                     "a plan is built or proposed", HouseRulesTest::buildsPlan))
                     .because(
-                            "a plan that is not made from a ChangeRequest misses the guards of all requests");
+                            "a plan that is not made from a request misses the guards of all requests");
 
     private static boolean buildsPlan(JavaCall<?> call) {
         var target = call.getTarget();

@@ -6,10 +6,10 @@ import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.change.Proposal;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.model.archives.ImportPlan;
+import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.Right;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Subject;
-import dev.pileus.model.request.ArchiveRequest;
 import dev.pileus.model.text.Phrase;
 import java.util.Optional;
 import java.util.function.Function;
@@ -94,17 +94,17 @@ public record ExportActions(
     }
 
     private void export(Entity subject, boolean inUse) {
-        context.<ArchiveRequest>ask(
+        context.<PlanRequest>ask(
                 done -> new ExportWorkflow(subject, inUse, context.tasks(), done), this::run);
     }
 
     private void importInto(Optional<String> pool, String project) {
-        context.<ArchiveRequest>ask(
+        context.<PlanRequest>ask(
                 done -> new ImportWorkflow(pool, project, context.image(), context.tasks(), done),
                 this::run);
     }
 
-    private void run(ArchiveRequest request, Runnable edit) {
+    private void run(PlanRequest request, Runnable edit) {
         context.plans().run(Proposal.of(request).editedBy(edit));
     }
 }

@@ -7,8 +7,9 @@ import dev.pileus.desktop.wizards.FormWorkflow;
 import dev.pileus.desktop.wizards.Note;
 import dev.pileus.model.archives.TypedPath;
 import dev.pileus.model.backup.export.ExportPlan;
+import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.cluster.Entity;
-import dev.pileus.model.request.ArchiveRequest;
+import dev.pileus.model.request.ExportRequest;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.io.File;
@@ -26,14 +27,14 @@ import javafx.beans.property.StringProperty;
 final class ExportWorkflow extends FormWorkflow {
     private final Entity subject;
     private final boolean inUse;
-    private final Consumer<ArchiveRequest> finished;
+    private final Consumer<PlanRequest> finished;
     private final StringProperty file = new SimpleStringProperty();
     private final BooleanProperty snapshots = new SimpleBooleanProperty(true);
 
     /// Creates the export form for an instance or a volume.
     ///
     /// @param inUse whether programs may be writing to the instance or volume
-    ExportWorkflow(Entity subject, boolean inUse, Tasks tasks, Consumer<ArchiveRequest> finished) {
+    ExportWorkflow(Entity subject, boolean inUse, Tasks tasks, Consumer<PlanRequest> finished) {
         super(
                 tasks,
                 Phrase.of("exports.export.title", subject.name()),
@@ -85,6 +86,6 @@ final class ExportWorkflow extends FormWorkflow {
     @Override
     protected void finish() {
         var path = TypedPath.parse(file.get()).orElseThrow();
-        finished.accept(new ArchiveRequest.Export(subject, path, snapshots.get(), exists(path)));
+        finished.accept(new ExportRequest(subject, path, snapshots.get(), exists(path)));
     }
 }

@@ -9,11 +9,12 @@ import dev.pileus.model.archives.BackupArchive;
 import dev.pileus.model.archives.ImportPlan;
 import dev.pileus.model.archives.TypedPath;
 import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.instances.InstanceCreation;
-import dev.pileus.model.request.ArchiveRequest;
+import dev.pileus.model.request.ImportRequest;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.List;
@@ -35,7 +36,7 @@ final class ImportWorkflow extends FormWorkflow {
 
     private final boolean ofVolume;
     private final ClusterImage image;
-    private final Consumer<ArchiveRequest> finished;
+    private final Consumer<PlanRequest> finished;
     private final StringProperty file = new SimpleStringProperty("");
     private final StringProperty name = new SimpleStringProperty("");
     private final StringProperty project = new SimpleStringProperty();
@@ -55,7 +56,7 @@ final class ImportWorkflow extends FormWorkflow {
             String inProject,
             ClusterImage image,
             Tasks tasks,
-            Consumer<ArchiveRequest> finished) {
+            Consumer<PlanRequest> finished) {
         super(
                 tasks,
                 Phrase.of(inPool.isPresent() ? "exports.import.volume" : "exports.import.instance"),
@@ -179,9 +180,9 @@ final class ImportWorkflow extends FormWorkflow {
         var place = hasMember() ? member.get() : "";
         finished.accept(
                 ofVolume
-                        ? new ArchiveRequest.ImportVolume(
+                        ? new ImportRequest.OfVolume(
                                 new Entity.Volume(pool.get(), project.get(), called, place), path)
-                        : new ArchiveRequest.ImportInstance(
+                        : new ImportRequest.OfInstance(
                                 new Entity.Instance(project.get(), called),
                                 path,
                                 pool.get(),

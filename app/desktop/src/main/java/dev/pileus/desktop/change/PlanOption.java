@@ -11,9 +11,9 @@ import dev.pileus.model.change.Sequel;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
+import dev.pileus.model.planfile.RequestKinds;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.MemberRequest;
-import dev.pileus.model.request.Requests;
 import dev.pileus.model.request.SettingsRequest;
 import dev.pileus.model.text.Phrase;
 import java.util.Optional;
@@ -47,7 +47,7 @@ record PlanOption(
         }
 
         private boolean mayRunScriptlet(ClusterImage image) {
-            return switch (Requests.plannable(request)) {
+            return switch (request) {
                 case SettingsRequest(var changes) ->
                         changes.stream().anyMatch(one -> one.key().equals(ScriptletSetup.KEY));
                 case MemberRequest.Evacuate _, MemberRequest.Remove _, InstanceRequest.Move _ ->
@@ -78,7 +78,7 @@ record PlanOption(
 
     /// Returns whether the request is of a kind that no plan file can hold, such as an undo.
     boolean lacksFileFormat() {
-        return source.filter(one -> !Requests.isRegistered(one.request())).isPresent();
+        return source.filter(one -> !RequestKinds.includes(one.request())).isPresent();
     }
 
     /// Computes this option's plan from the latest cluster state.

@@ -19,8 +19,6 @@ import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.cluster.live.ObservationSink;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.planfile.PlanApplication;
-import dev.pileus.model.request.Plannable;
-import dev.pileus.model.request.Requests;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -96,10 +94,6 @@ public final class PlanService {
         propose(Proposal.of(request));
     }
 
-    public void propose(Plannable request) {
-        propose(Proposal.of(request));
-    }
-
     /// Opens the plan dialog, unless the connection is read-only. The plan is recomputed whenever
     /// the cluster changes. If a change to the same entity is running, shows that change instead.
     public void propose(Proposal proposal) {
@@ -111,7 +105,7 @@ public final class PlanService {
 
     /// Opens the plan dialog for a plan file.
     public void propose(PlanApplication application, PlanFacts facts) {
-        var request = Requests.of(application.saved().request());
+        var request = application.saved().request();
         propose(request, List.of(planning.option(application, request, facts)));
     }
 
@@ -166,10 +160,6 @@ public final class PlanService {
     }
 
     public void run(PlanRequest request) {
-        run(Proposal.of(request));
-    }
-
-    public void run(Plannable request) {
         run(Proposal.of(request));
     }
 

@@ -9,8 +9,6 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.Planner;
 import dev.pileus.model.change.Sources;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.request.Plannable;
-import dev.pileus.model.request.Requests;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.HashMap;
@@ -42,15 +40,7 @@ public final class Proposal {
     }
 
     /// One way to make a change, such as an evacuation mode.
-    public record Variant(Phrase title, PlanRequest request) {
-        public Variant(Phrase title, Plannable request) {
-            this(title, Requests.of(request));
-        }
-    }
-
-    public static Proposal of(Plannable request) {
-        return of(Requests.of(request));
-    }
+    public record Variant(Phrase title, PlanRequest request) {}
 
     public static Proposal of(PlanRequest request) {
         return of(List.of(new Variant(Phrase.verbatim(""), request)));

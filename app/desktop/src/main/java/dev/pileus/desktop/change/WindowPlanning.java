@@ -11,10 +11,7 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.Sources;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.planfile.PlanApplication;
-import dev.pileus.model.planfile.PlanFiles;
-import dev.pileus.model.request.Contexts;
 import dev.pileus.model.request.InstanceRequest;
-import dev.pileus.model.request.Requests;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.List;
@@ -30,9 +27,9 @@ record WindowPlanning(
     /// along: it closes, with no way back, unless the plan appears at once.
     ///
     /// @param refused is asked before anything is read
-    void read(Proposal given, BooleanSupplier refused, Consumer<Proposal> then) {
+    void read(Proposal proposal, BooleanSupplier refused, Consumer<Proposal> then) {
         var image = cluster.image().get();
-        var proposal = given.with(Contexts.local(sources, image));
+
         if (proposal.isRead(image)) {
             then.accept(proposal);
         } else if (!refused.getAsBoolean()) {
@@ -59,7 +56,7 @@ record WindowPlanning(
                 () -> {
                     var image = imageFor(request);
                     var messages = shell.messages().get();
-                    return () -> PlanFiles.INSTANCE.reopen(application, facts.at(image), messages);
+                    return () -> application.plan(facts.at(image), messages);
                 },
                 Optional.empty(),
                 _ -> Optional.empty(),
@@ -79,7 +76,7 @@ record WindowPlanning(
     /// Returns the cluster state to plan a request with. Only for a move does it include the
     /// instances' disk usage, which changes every few seconds.
     private ClusterImage imageFor(PlanRequest request) {
-        return Requests.plannable(request) instanceof InstanceRequest.Move
+        return request instanceof InstanceRequest.Move
                 ? cluster.states().image().getValue()
                 : cluster.image().get();
     }

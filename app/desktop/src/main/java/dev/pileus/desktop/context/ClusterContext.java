@@ -13,6 +13,7 @@ import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.desktop.wizards.WizardDialog;
 import dev.pileus.desktop.wizards.WizardWorkflow;
 import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.Right;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
@@ -20,7 +21,6 @@ import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.forecast.StockCommands;
-import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.Optional;
@@ -73,10 +73,9 @@ public record ClusterContext(
         return new StockCommands(image().server().product(), remote);
     }
 
-    /// Returns the basic inputs for computing a change plan: the cluster's remote name, but no
-    /// volumes or image sources.
-    public PlanningContext planning() {
-        return PlanningContext.of(remote);
+    /// Returns the facts for a preview, which reads nothing besides the state of the cluster.
+    public PlanFacts facts(ClusterImage image) {
+        return PlanFacts.of(image, remote);
     }
 
     /// Returns the name under which the window shows the cluster.

@@ -6,6 +6,7 @@ import dev.pileus.desktop.change.Proposal;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.wizards.ChoiceWorkflow;
 import dev.pileus.desktop.wizards.NameWorkflow;
+import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.Right;
 import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.cluster.Entity;
@@ -17,10 +18,8 @@ import dev.pileus.model.definitions.DefinitionPlan;
 import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.definitions.DefinitionRequest.Kind;
 import dev.pileus.model.definitions.DefinitionSurvey;
-import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.DefinitionChange;
 import dev.pileus.model.request.ImageChange;
-import dev.pileus.model.request.Requests;
 import dev.pileus.model.resources.ResourceKinds;
 import dev.pileus.model.text.Phrase;
 import java.util.EnumMap;
@@ -272,7 +271,7 @@ public final class DefinitionActions {
         drafts.put(draft.kind(), draft);
         context.plans()
                 .propose(
-                        Proposal.of(Requests.deletion(draft.entity()))
+                        Proposal.of(DefinitionChange.deletion(draft.entity()))
                                 .undoneBy(
                                         Phrase.of("definitions.restart.create"),
                                         () -> createAgain(draft)));
@@ -353,11 +352,11 @@ public final class DefinitionActions {
                 this::run);
     }
 
-    private void run(ChangeRequest request, Runnable edit) {
+    private void run(PlanRequest request, Runnable edit) {
         context.plans().run(Proposal.of(request).editedBy(edit));
     }
 
     private void delete(Subject entity) {
-        context.plans().propose(Requests.deletion(entity));
+        context.plans().propose(DefinitionChange.deletion(entity));
     }
 }

@@ -11,8 +11,7 @@ import dev.pileus.desktop.wizards.NameWorkflow;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.definitions.VolumeChange.Kind;
-import dev.pileus.model.request.Contexts;
-import dev.pileus.model.request.Footprints;
+import dev.pileus.model.definitions.VolumeListing;
 import dev.pileus.model.request.VolumeRequest;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -123,7 +122,7 @@ final class VolumeSelection {
                                 MaterialDesignD.DATABASE_OUTLINE,
                                 entity -> entity.equals(CONSOLE) && isPossible(kind),
                                 _ -> ask(kind))
-                        .needs(Footprints.right(kind), _ -> subject())
+                        .needs(VolumeRequest.right(kind), _ -> subject())
                         .unless(_ -> context.whyVolumesAreBusy(subject()));
         return kind == Kind.DELETE ? action.dangerous() : action;
     }
@@ -184,6 +183,6 @@ final class VolumeSelection {
         context.plans()
                 .propose(
                         Proposal.of(new VolumeRequest.Batch(kind, names, target))
-                                .with(Contexts.listed(context.image(), pool, selected)));
+                                .with(VolumeListing.facts(context.image(), pool, selected)));
     }
 }

@@ -22,10 +22,9 @@ import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.definitions.VolumeChange;
 import dev.pileus.model.definitions.VolumeChange.Kind;
+import dev.pileus.model.definitions.VolumeListing;
 import dev.pileus.model.history.History;
 import dev.pileus.model.instances.schedules.SnapshotSettings;
-import dev.pileus.model.request.Contexts;
-import dev.pileus.model.request.Footprints;
 import dev.pileus.model.request.VolumeRequest;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -116,7 +115,7 @@ final class VolumeTab {
                                                 .isPresent(),
                                 entity -> ask(kind, (Entity.Volume) entity))
                         .needs(
-                                attaches ? Right.EDIT : Footprints.right(kind),
+                                attaches ? Right.EDIT : VolumeRequest.right(kind),
                                 volume -> attaches ? new Entity.Instance("", "") : volume)
                         .unless(context::whyVolumesAreBusy);
         return kind == Kind.DELETE ? action.dangerous() : action;
@@ -260,6 +259,7 @@ final class VolumeTab {
     }
 
     private Proposal proposal(VolumeRequest request, String pool, StorageVolume volume) {
-        return Proposal.of(request).with(Contexts.listed(context.image(), pool, List.of(volume)));
+        return Proposal.of(request)
+                .with(VolumeListing.facts(context.image(), pool, List.of(volume)));
     }
 }

@@ -11,6 +11,7 @@ import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.desktop.theme.Screens;
 import dev.pileus.desktop.theme.Widgets;
+import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.definitions.warnings.WarningGroup;
@@ -20,7 +21,6 @@ import dev.pileus.model.health.HealthReport;
 import dev.pileus.model.health.HealthState;
 import dev.pileus.model.health.Remedy;
 import dev.pileus.model.health.Severity;
-import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.time.Duration;
@@ -54,7 +54,7 @@ final class HealthView {
         /// Returns the `pileus check` command line that runs the same health checks as the view.
         String command();
 
-        void propose(ChangeRequest request);
+        void propose(PlanRequest request);
 
         void mute(List<CheckFinding> findings, Duration duration);
 

@@ -5,6 +5,7 @@ import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.model.backup.job.BackupWatch;
 import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.UnreadPart.Part;
@@ -16,7 +17,6 @@ import dev.pileus.model.health.CheckFinding;
 import dev.pileus.model.health.HealthState;
 import dev.pileus.model.health.HealthWatch;
 import dev.pileus.model.health.MuteBook;
-import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.text.Tone;
 import java.io.IOException;
@@ -116,7 +116,7 @@ public final class HealthWiring implements HealthView.Commands {
     }
 
     @Override
-    public void propose(ChangeRequest request) {
+    public void propose(PlanRequest request) {
         if (request instanceof MemberRequest.Remove) {
             // The action first reads the volumes and asks Ceph, which the plan needs.
             context.shell().actions().run("member.remove", request.subject());

@@ -18,6 +18,7 @@ import dev.pileus.desktop.wizards.FormWorkflow;
 import dev.pileus.desktop.wizards.Note;
 import dev.pileus.model.archives.twins.AutostartHold;
 import dev.pileus.model.archives.twins.TwinDevices;
+import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.definitions.images.LocalImages;
@@ -29,7 +30,6 @@ import dev.pileus.model.instances.InstanceCreation;
 import dev.pileus.model.instances.apart.ApartLaunch;
 import dev.pileus.model.instances.files.InstanceNameRule;
 import dev.pileus.model.request.InstanceRequest;
-import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.settings.placement.CreationTexts;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -287,7 +287,7 @@ final class InstanceWorkflow extends FormWorkflow {
     }
 
     private InstanceCreation preview() {
-        return wanted().draft(cluster, PlanningContext.of(commands.remote()));
+        return wanted().creation(PlanFacts.of(cluster, commands.remote()));
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
@@ -22,7 +23,7 @@ import dev.pileus.model.join.token.MemberSettings;
 import dev.pileus.model.join.token.RemoteJoin;
 import dev.pileus.model.members.tokens.ExpectedMember;
 import dev.pileus.model.members.tokens.JoinPlacement;
-import dev.pileus.model.request.ClusterRequest;
+import dev.pileus.model.request.RevokeTokenRequest;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.net.HttpURLConnection;
@@ -109,7 +110,7 @@ public final class InvitationService {
     /// @return why it was not revoked; empty if it was
     Optional<Phrase> revoke(String name, ClusterImage image, Consent consent) {
         return joins.attempt(
-                new ClusterRequest.RevokeToken(name).plan(image, context.planning()), consent);
+                Planner.plan(new RevokeTokenRequest(name), context.facts(image)), consent);
     }
 
     /// Proposes the removal of a server that became a member although its join failed.

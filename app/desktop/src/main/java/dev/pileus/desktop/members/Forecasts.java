@@ -1,6 +1,7 @@
 package dev.pileus.desktop.members;
 
 import dev.pileus.desktop.map.MapActions.DragForecast;
+import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.forecast.Destination;
@@ -13,7 +14,6 @@ import dev.pileus.model.forecast.start.StartRisk;
 import dev.pileus.model.forecast.status.CautionTexts;
 import dev.pileus.model.forecast.status.QuorumTexts;
 import dev.pileus.model.members.RemovalPlan;
-import dev.pileus.model.request.Footprints;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -37,7 +37,7 @@ public final class Forecasts {
 
     /// Gives the missing right, rolling maintenance or repair that forbids a request, if any.
     Optional<DragForecast> refusal(MemberRequest request, ClusterImage image) {
-        return Planner.refusals(Footprints.of(request, image), image).stream()
+        return Planner.refusals(request.touches(PlanFacts.of(image, "")), image).stream()
                 .findFirst()
                 .map(why ->
                         new DragForecast(messages.text(why.headline()), "", Tone.DANGER, Map.of()));

@@ -4,6 +4,7 @@ import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.FormWorkflow;
 import dev.pileus.desktop.wizards.Note;
+import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
@@ -11,7 +12,6 @@ import dev.pileus.model.cluster.state.MemberMemory;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.instances.move.InstanceMove;
 import dev.pileus.model.request.InstanceRequest;
-import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.List;
@@ -92,7 +92,7 @@ final class InstanceMoveWorkflow extends FormWorkflow {
     /// Explains why no member can take the instances.
     private Phrase reason() {
         return new InstanceRequest.Move(instances, "")
-                .draft(image, PlanningContext.of(commands.remote())).hindrances().stream()
+                .preview(PlanFacts.of(image, commands.remote())).hindrances().stream()
                         .filter(InstanceMove.Hindrance::isOfInstance)
                         .map(InstanceMove.Hindrance::text)
                         .findFirst()

@@ -17,8 +17,6 @@ import dev.pileus.model.forecast.maintenance.Forecaster;
 import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
 import dev.pileus.model.forecast.maintenance.RestorePlan;
 import dev.pileus.model.forecast.status.InstanceTexts;
-import dev.pileus.model.members.RemovalPlan;
-import dev.pileus.model.request.Drafts;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.text.Phrase;
 import java.util.HashMap;
@@ -95,13 +93,12 @@ public final class Maintenance {
     Supplier<DragForecast> removalForecast(String member) {
         var forecasts = forecasts();
         var image = context.image();
-        var planning = context.planning().withVolumes(Map.of());
+        var facts = context.facts(image);
         var request = new MemberRequest.Remove(member);
         return () ->
                 forecasts
                         .refusal(request, image)
-                        .orElseGet(() ->
-                                forecasts.of((RemovalPlan) Drafts.typed(request, image, planning)));
+                        .orElseGet(() -> forecasts.of(request.preview(facts)));
     }
 
     void forecastInBackground(Supplier<DragForecast> forecast, Consumer<DragForecast> receiver) {

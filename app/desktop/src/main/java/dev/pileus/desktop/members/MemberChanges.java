@@ -71,8 +71,8 @@ public final class MemberChanges {
     /// Returns a task that plans a move of instances to a member; it may run on any thread.
     Supplier<InstanceMove> move(List<InstanceKey> instances, String target) {
         var image = context.cluster().states().image().getValue();
-        var planning = context.planning();
-        return () -> new InstanceRequest.Move(instances, target).draft(image, planning);
+        var facts = context.facts(image);
+        return () -> new InstanceRequest.Move(instances, target).preview(facts);
     }
 
     /// Asks for the target member, then moves the instances.

@@ -7,16 +7,14 @@ import dev.pileus.desktop.theme.FileDialogs;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanRequest;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.planfile.AppliedPlans;
 import dev.pileus.model.planfile.PlanApplication;
 import dev.pileus.model.planfile.PlanFileException;
-import dev.pileus.model.planfile.PlanFiles;
 import dev.pileus.model.planfile.PlanFormat;
 import dev.pileus.model.planfile.PlannedCluster;
 import dev.pileus.model.planfile.SavedPlan;
-import dev.pileus.model.request.Contexts;
-import dev.pileus.model.request.Requests;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -81,8 +79,8 @@ public final class PlanFileActions {
         context.start(
                 "plan for a file",
                 () ->
-                        PlanFiles.INSTANCE.save(
-                                Requests.plannable(request),
+                        SavedPlan.of(
+                                request,
                                 facts.at(image),
                                 PlannedCluster.of(name, context.connection(), image),
                                 messages),
@@ -117,7 +115,7 @@ public final class PlanFileActions {
                     plan.cluster().verify(image);
                     return new Opened(
                             new PlanApplication(plan, applied, false),
-                            Contexts.read(plan.request(), sources, image));
+                            Planner.read(plan.request(), sources, image));
                 },
                 opened -> context.plans().propose(opened.application(), opened.facts()),
                 failure -> context.shell().tell(Tone.DANGER, words(failure)));

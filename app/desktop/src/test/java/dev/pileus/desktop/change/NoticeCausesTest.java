@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.desktop.SampleCluster;
 import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.change.Outcome;
+import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.definitions.DefinitionDeletion;
@@ -13,8 +15,7 @@ import dev.pileus.model.definitions.DefinitionPlan;
 import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.definitions.DiskReview;
 import dev.pileus.model.forecast.StockCommands;
-import dev.pileus.model.request.ClusterRequest;
-import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.request.RevokeTokenRequest;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -94,7 +95,7 @@ class NoticeCausesTest {
     }
 
     private static PlannedChange revocation(String member) {
-        return new ClusterRequest.RevokeToken(member)
-                .plan(ClusterImage.nothing(), PlanningContext.of(""));
+        return Planner.plan(
+                new RevokeTokenRequest(member), PlanFacts.of(ClusterImage.nothing(), ""));
     }
 }

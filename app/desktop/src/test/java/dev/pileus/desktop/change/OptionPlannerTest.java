@@ -7,10 +7,9 @@ import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
-import dev.pileus.model.request.PlanningContext;
-import dev.pileus.model.request.Requests;
 import dev.pileus.model.request.SettingsRequest;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
@@ -92,16 +91,15 @@ class OptionPlannerTest {
 
     private PlanOption setting(String key, String value) {
         var request = SettingsRequest.of(IMAGE, key, value);
-        var context = PlanningContext.of("");
         return new PlanOption(
                 Phrase.verbatim(""),
                 () ->
                         () -> {
                             threads.add(Thread.currentThread());
-                            return request.plan(IMAGE, context);
+                            return Planner.plan(request, PlanFacts.of(IMAGE, ""));
                         },
                 Optional.empty(),
                 _ -> Optional.empty(),
-                Optional.of(new PlanOption.Source(Requests.of(request), PlanFacts.of(IMAGE, ""))));
+                Optional.of(new PlanOption.Source(request, PlanFacts.of(IMAGE, ""))));
     }
 }

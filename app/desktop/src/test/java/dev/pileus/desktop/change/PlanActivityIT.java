@@ -7,12 +7,13 @@ import dev.pileus.desktop.SampleCluster;
 import dev.pileus.desktop.SampleConsole;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
+import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.Trouble;
-import dev.pileus.model.request.ClusterRequest;
-import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.request.RevokeTokenRequest;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,8 +38,8 @@ class PlanActivityIT {
     private final Lifetime lifetime = new Lifetime();
     private final PlanRun run =
             new PlanRun(
-                    new ClusterRequest.RevokeToken("m4")
-                            .plan(ClusterImage.nothing(), PlanningContext.of("")),
+                    Planner.plan(
+                            new RevokeTokenRequest("m4"), PlanFacts.of(ClusterImage.nothing(), "")),
                     Set.of());
 
     @AfterEach

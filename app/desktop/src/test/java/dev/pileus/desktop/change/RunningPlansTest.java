@@ -2,10 +2,11 @@ package dev.pileus.desktop.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
-import dev.pileus.model.request.ClusterRequest;
-import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.request.RevokeTokenRequest;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -17,8 +18,8 @@ class RunningPlansTest {
 
     private RunningPlans.RunningPlan start(Entity subject) {
         var plan =
-                new ClusterRequest.RevokeToken("m4")
-                        .plan(ClusterImage.nothing(), PlanningContext.of(""));
+                Planner.plan(
+                        new RevokeTokenRequest("m4"), PlanFacts.of(ClusterImage.nothing(), ""));
         return running.add(new PlanJob(subject, List.of(), false), new PlanRun(plan, Set.of()));
     }
 

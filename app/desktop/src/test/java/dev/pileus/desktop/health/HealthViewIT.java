@@ -12,6 +12,7 @@ import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.cluster.ClusterStatus;
 import dev.pileus.desktop.shell.Pill;
+import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Link;
@@ -24,7 +25,6 @@ import dev.pileus.model.health.HealthChecks;
 import dev.pileus.model.health.HealthState;
 import dev.pileus.model.health.HealthSurvey;
 import dev.pileus.model.health.MemberFacts;
-import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -64,7 +64,7 @@ class HealthViewIT {
                 }
 
                 @Override
-                public void propose(ChangeRequest request) {
+                public void propose(PlanRequest request) {
                     done.add(request);
                 }
 

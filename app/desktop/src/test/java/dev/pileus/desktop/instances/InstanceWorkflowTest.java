@@ -7,12 +7,12 @@ import dev.pileus.api.Profile;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.definitions.images.ImageCatalogs;
+import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.connections.Route;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.request.InstanceRequest;
-import dev.pileus.model.request.PlanningContext;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +65,7 @@ class InstanceWorkflowTest {
                         wanted::add)
                 .finish();
         assertThat(wanted).hasSize(1);
-        assertThat(wanted.getFirst().draft(image, PlanningContext.of("")).command())
+        assertThat(wanted.getFirst().creation(PlanFacts.of(image, "")).command())
                 .contains("--no-profiles");
     }
 }

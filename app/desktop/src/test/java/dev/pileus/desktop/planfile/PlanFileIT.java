@@ -15,6 +15,7 @@ import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.change.PlanService;
 import dev.pileus.desktop.connections.wizard.ConnectServices;
 import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.Sources;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
@@ -22,7 +23,6 @@ import dev.pileus.model.connections.IdentityChoice;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.planfile.PlanFormat;
-import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.DefinitionChange;
 import dev.pileus.model.request.InstanceRequest;
 import java.io.IOException;
@@ -42,7 +42,7 @@ import tools.jackson.databind.node.ObjectNode;
 @ExtendWith(Desktop.class)
 @SuppressWarnings("NullAway.Init") // each test opens its own window
 class PlanFileIT {
-    private static final ChangeRequest MOVE =
+    private static final PlanRequest MOVE =
             new InstanceRequest.Move(List.of(new InstanceKey("default", "web")), "node2");
 
     private final Lifetime lifetime = new Lifetime();
@@ -109,7 +109,7 @@ class PlanFileIT {
         save(MOVE);
         window.awaitSaid("Saved as");
         window.photograph("plan-saved");
-        assertThat(PlanFormat.load(file()).request()).isEqualTo(MOVE);
+        assertThat(PlanFormat.open(file()).request()).isEqualTo(MOVE);
         window.click("#plan-cancel");
 
         Desktop.act(() -> window.shell().actions().run("planfile.open"));
@@ -137,7 +137,7 @@ class PlanFileIT {
         window.awaitSaid("途中で切れています");
     }
 
-    private void save(ChangeRequest request) {
+    private void save(PlanRequest request) {
         Desktop.act(() -> plans.propose(request));
         window.awaitClickable("#plan-save");
         window.click("#plan-save");

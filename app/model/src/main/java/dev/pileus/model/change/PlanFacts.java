@@ -1,6 +1,7 @@
 package dev.pileus.model.change;
 
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.forecast.StockCommands;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,11 @@ public record PlanFacts(ClusterImage image, String remote, Map<Need<?>, Object> 
 
     public static PlanFacts of(ClusterImage image, String remote) {
         return new PlanFacts(image, remote, Map.of());
+    }
+
+    /// Returns the builder of the stock client's commands for this cluster.
+    public StockCommands commands() {
+        return new StockCommands(image.server().product(), remote);
     }
 
     /// Returns the value of a need.

@@ -39,9 +39,12 @@ public final class Planner {
     /// Computes the plan to show and run, without asking a server: the request's own draft, or a
     /// [RefusedPlan].
     public static PlannedChange plan(PlanRequest request, PlanFacts facts) {
-        var draft = request.draft(facts);
-        var footprint = request.touches(facts);
-        var image = facts.image();
+        return guard(request.draft(facts), request.touches(facts), facts.image());
+    }
+
+    /// Returns the draft, or a [RefusedPlan] if its footprint is refused.
+    public static PlannedChange guard(
+            PlannedChange draft, Footprint footprint, ClusterImage image) {
         return missingRights(footprint, image)
                 .findFirst()
                 .<PlannedChange>map(why -> new RefusedPlan(draft, why, true))

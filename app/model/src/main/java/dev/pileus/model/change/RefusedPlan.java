@@ -10,6 +10,10 @@ import java.util.List;
 /// @param showsCommands whether another client may carry the steps out
 public record RefusedPlan(PlannedChange draft, Remark obstacle, boolean showsCommands)
         implements PlannedChange {
+    /// Refuses a draft that is certain to fail, unless it has an obstacle of its own.
+    public static PlannedChange of(PlannedChange draft, Remark reason) {
+        return draft.obstacles().isEmpty() ? new RefusedPlan(draft, reason, true) : draft;
+    }
 
     /// Returns the plan's sheet without its verdicts and remarks, which ignore the obstacle.
     @Override

@@ -6,7 +6,7 @@ import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.cluster.state.JoinTimes;
 import dev.pileus.model.cluster.state.MemberCertificates;
 import dev.pileus.model.members.tokens.JoinPlacement;
-import dev.pileus.model.request.ClusterRequest;
+import dev.pileus.model.request.RevokeTokenRequest;
 import dev.pileus.model.text.Phrase;
 import java.time.Instant;
 import java.util.List;
@@ -62,6 +62,6 @@ final class CertLeftoverCheck implements HealthCheck {
                 Remedy.propose(
                         Phrase.of("health.leftover.revoke"),
                         Phrase.of("join.revoke"),
-                        new ClusterRequest.RevokeToken(join.name())));
+                        new RevokeTokenRequest(join.name())));
     }
 }

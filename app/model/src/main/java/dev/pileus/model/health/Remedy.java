@@ -1,8 +1,8 @@
 package dev.pileus.model.health;
 
 import dev.pileus.api.Instance;
+import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.cluster.Entity;
-import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.text.Phrase;
 import java.util.Locale;
 
@@ -14,7 +14,7 @@ public record Remedy(Phrase advice, Phrase label, Step step) {
     /// The action behind a finding's link: propose a change, select an entity, or open a view.
     public sealed interface Step {
         /// Opens the plan of a change that resolves the finding.
-        record Propose(ChangeRequest request) implements Step {}
+        record Propose(PlanRequest request) implements Step {}
 
         /// Selects the entity, such as a member or a pool, on which the user should act.
         record Show(Entity entity) implements Step {}
@@ -32,7 +32,7 @@ public record Remedy(Phrase advice, Phrase label, Step step) {
         ROLLING
     }
 
-    static Remedy propose(Phrase advice, Phrase label, ChangeRequest request) {
+    static Remedy propose(Phrase advice, Phrase label, PlanRequest request) {
         return new Remedy(advice, label, new Step.Propose(request));
     }
 

@@ -9,13 +9,11 @@ import dev.pileus.model.change.Need;
 import dev.pileus.model.change.Sources;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.cluster.ties.RootDisks;
 import dev.pileus.model.definitions.VolumeChange;
-import dev.pileus.model.request.ChangeRequest;
-import dev.pileus.model.request.InstanceRequest;
-import dev.pileus.model.request.VolumeRequest;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -46,23 +44,23 @@ public record LaterSnapshots(
         static final Found NONE = new Found(List.of(), Instant.EPOCH, "", false, Map.of());
     }
 
-    /// Returns the need of a restore; empty for other requests, and if the pool keeps all
-    /// snapshots.
-    public static Optional<LaterSnapshots> of(ChangeRequest request, ClusterImage image) {
-        var server = image.capabilities();
-        Optional<LaterSnapshots> need =
-                switch (request) {
-                    case VolumeRequest.Revert(var volume, var name) ->
-                            Optional.of(
-                                    new LaterSnapshots(volume, StorageVolume.CUSTOM, name, server));
-                    case InstanceRequest.Revert(var key, var name) ->
-                            image.instance(key)
-                                    .map(found ->
-                                            new LaterSnapshots(
-                                                    root(found), found.type(), name, server));
-                    default -> Optional.empty();
-                };
-        return need.filter(later -> later.mayApply(image));
+    /// Returns the need of a volume's restore; empty if the pool keeps all snapshots.
+    public static Optional<LaterSnapshots> of(
+            Entity.Volume volume, String snapshot, ClusterImage image) {
+        return of(volume, StorageVolume.CUSTOM, snapshot, image);
+    }
+
+    /// Returns the need of an instance's restore; empty if the pool keeps all snapshots.
+    public static Optional<LaterSnapshots> of(
+            InstanceKey instance, String snapshot, ClusterImage image) {
+        return image.instance(instance)
+                .flatMap(found -> of(root(found), found.type(), snapshot, image));
+    }
+
+    private static Optional<LaterSnapshots> of(
+            Entity.Volume volume, String type, String snapshot, ClusterImage image) {
+        return Optional.of(new LaterSnapshots(volume, type, snapshot, image.capabilities()))
+                .filter(later -> later.mayApply(image));
     }
 
     private static Entity.Volume root(Instance instance) {

@@ -9,7 +9,6 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -21,10 +20,9 @@ import java.util.Optional;
 public record RollbackPlan(StepPlan draft, LaterSnapshots need, LaterSnapshots.Found later)
         implements StepPlan, PlanWrapper {
 
-    /// Returns the draft itself, unless it restores a snapshot on such a pool.
-    public static PlannedChange of(ChangeRequest request, PlannedChange draft, PlanFacts facts) {
-        var need = LaterSnapshots.of(request, facts.image()).orElse(null);
-        return need != null && draft instanceof StepPlan restore
+    /// Returns the draft itself if it is refused already.
+    public static PlannedChange of(LaterSnapshots need, PlannedChange draft, PlanFacts facts) {
+        return draft instanceof StepPlan restore
                 ? new RollbackPlan(
                         restore, need, facts.find(need).orElse(LaterSnapshots.Found.NONE))
                 : draft;

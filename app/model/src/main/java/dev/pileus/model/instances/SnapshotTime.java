@@ -7,9 +7,6 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Reads;
-import dev.pileus.model.request.InstanceRequest;
-import dev.pileus.model.request.Plannable;
-import dev.pileus.model.request.VolumeRequest;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.Optional;
@@ -18,27 +15,17 @@ import tools.jackson.databind.JsonNode;
 /// Reads when a snapshot was taken, which tells it from a later one of the same name. Empty if it
 /// cannot be read, or the server does not report that.
 public record SnapshotTime(ExportSource owner, String snapshot) implements Need<Optional<Instant>> {
-    /// Returns the need of a request that restores or deletes a snapshot.
-    public static Optional<SnapshotTime> of(Plannable request) {
-        return switch (request) {
-            case InstanceRequest.Revert(var instance, var name) -> of(instance, name);
-            case InstanceRequest.DeleteSnapshot(var instance, var name) -> of(instance, name);
-            case VolumeRequest.Revert(var volume, var name) -> of(volume, name);
-            case VolumeRequest.DeleteSnapshot(var volume, var name) -> of(volume, name);
-            default -> Optional.empty();
-        };
-    }
 
-    private static Optional<SnapshotTime> of(InstanceKey instance, String snapshot) {
+    public static SnapshotTime of(InstanceKey instance, String snapshot) {
         var owner = ExportSource.instance(instance.project(), instance.name());
-        return Optional.of(new SnapshotTime(owner, snapshot));
+        return new SnapshotTime(owner, snapshot);
     }
 
-    private static Optional<SnapshotTime> of(Entity.Volume volume, String snapshot) {
+    public static SnapshotTime of(Entity.Volume volume, String snapshot) {
         var owner =
                 ExportSource.volume(
                         volume.project(), volume.pool(), volume.location(), volume.name());
-        return Optional.of(new SnapshotTime(owner, snapshot));
+        return new SnapshotTime(owner, snapshot);
     }
 
     @Override

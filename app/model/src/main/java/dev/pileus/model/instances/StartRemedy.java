@@ -4,7 +4,6 @@ import dev.pileus.model.change.Effect;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.request.InstanceRequest;
-import dev.pileus.model.request.Requests;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +14,7 @@ public final class StartRemedy {
 
     /// Returns the offer; empty unless the instance is still stopped.
     public static Optional<Effect.Remedy> of(InstanceKey key, ClusterImage image) {
-        var start = Requests.of(InstanceRequest.ChangePower.start(List.of(key)));
+        var start = InstanceRequest.ChangePower.start(List.of(key));
         return image.instance(key)
                 .filter(PowerChange.Power.START::suits)
                 .map(_ -> new Effect.Remedy(Phrase.of("readback.start"), start));

@@ -4,24 +4,24 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.model.backup.restore.RestoreNamesakes;
 import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.state.ShutdownLimit;
+import dev.pileus.model.definitions.VolumeListing;
 import dev.pileus.model.forecast.Destination;
 import dev.pileus.model.forecast.maintenance.ReplicaStops;
 import dev.pileus.model.forecast.status.InstanceTexts;
 import dev.pileus.model.forecast.status.QuorumTexts;
 import dev.pileus.model.instances.PowerChange;
 import dev.pileus.model.instances.SnapshotTime;
-import dev.pileus.model.planfile.PlanFile.Consequence;
+import dev.pileus.model.planfile.SavedPlan.Consequence;
 import dev.pileus.model.request.ConfigChange;
-import dev.pileus.model.request.Contexts;
 import dev.pileus.model.request.InstanceRequest;
-import dev.pileus.model.request.Plannable;
-import dev.pileus.model.request.Requests;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -50,9 +51,9 @@ final class Consequences {
 
     private Consequences() {}
 
-    static List<Consequence> of(Plannable request, PlanFacts facts, Messages messages) {
+    static List<Consequence> of(PlanRequest request, PlanFacts facts, Messages messages) {
         return list(
-                Requests.reviewed(request, facts.at(withoutUsage(facts.image()))),
+                Planner.plan(request, facts.at(withoutUsage(facts.image()))),
                 request,
                 facts,
                 messages);
@@ -64,14 +65,18 @@ final class Consequences {
         if (!(file.request() instanceof ConfigChange change)) {
             return false;
         }
-        var plain = list(Requests.plan(change, facts), change, facts, SYMBOLS);
+        var plain = list(plainWrite(change, facts), change, facts, SYMBOLS);
         return plain.size() == file.consequences().size()
                 && missing(plain, file.consequences()).isEmpty();
     }
 
+    static PlannedChange plainWrite(ConfigChange change, PlanFacts facts) {
+        return Planner.guard(change.plainWrite(), change.touches(facts), facts.image());
+    }
+
     private static List<Consequence> list(
-            PlannedChange plan, Plannable request, PlanFacts facts, Messages messages) {
-        var context = Contexts.plain(facts);
+            PlannedChange plan, PlanRequest request, PlanFacts facts, Messages messages) {
+
         var symbols = plan.sheet(SYMBOLS);
         var texts = plan.sheet(messages);
         var all = new ArrayList<Consequence>();
@@ -95,13 +100,15 @@ final class Consequences {
         request.subject().all().stream()
                 .filter(Entity.Volume.class::isInstance)
                 .map(Entity.Volume.class::cast)
-                .flatMap(volume -> context.volume(volume).stream())
+                .flatMap(volume -> VolumeListing.find(volume, facts).stream())
                 .forEach(volume -> all.add(identity(volume, messages)));
-        SnapshotTime.of(request)
-                .flatMap(need ->
-                        facts.find(need)
-                                .flatMap(taken -> taken.map(at -> identity(need, at, messages))))
-                .ifPresent(all::add);
+        for (var need : request.needs(facts.image())) {
+            if (need instanceof SnapshotTime time) {
+                facts.find(time)
+                        .orElse(Optional.empty())
+                        .ifPresent(taken -> all.add(identity(time, taken, messages)));
+            }
+        }
         for (var identity : plan.identities()) {
             all.add(
                     new Consequence(
@@ -171,7 +178,7 @@ final class Consequences {
     /// Returns an instance's creation time and, for a restart, its last start time, so that a saved
     /// plan does not match a recreated or already restarted instance.
     private static List<Consequence> identity(
-            Plannable request, Instance instance, Messages messages) {
+            PlanRequest request, Instance instance, Messages messages) {
         var created = moment("planfile.fact.created", instance, instance.createdAt(), messages);
         return request instanceof InstanceRequest.ChangePower change
                         && change.power() == PowerChange.Power.RESTART

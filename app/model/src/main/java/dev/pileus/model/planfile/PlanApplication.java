@@ -4,14 +4,12 @@ import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Progress;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.power.StopMarks;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.planfile.PlanFile.Consequence;
-import dev.pileus.model.request.Contexts;
-import dev.pileus.model.request.MemberRequest;
-import dev.pileus.model.request.PlanningContext;
-import dev.pileus.model.request.Requests;
+import dev.pileus.model.planfile.SavedPlan.Consequence;
+import dev.pileus.model.request.ConfigChange;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -50,37 +48,20 @@ public final class PlanApplication {
         this.earlier = again ? Optional.empty() : applied.of(file).map(PlanApplication::remark);
     }
 
-    public PlanApplication(PlanFile file, AppliedPlans applied, boolean again) {
-        this((SavedPlan) file, applied, again);
-    }
-
     public SavedPlan saved() {
         return file;
-    }
-
-    /// Returns [#saved], which must be of format 1.
-    public PlanFile file() {
-        return (PlanFile) file;
     }
 
     /// Computes the plan again, without asking a server.
     ///
     /// @param messages the language of the differences
-    public ReopenedPlan plan(ClusterImage image, PlanningContext context, Messages messages) {
-        var facts = Contexts.facts(image, context);
-        var reopened = plan(facts, messages);
-        // Programs get the released view of an evacuation, a restore or a removal.
-        return file.request() instanceof MemberRequest request
-                ? new ReopenedPlan(Requests.plan(request, facts), reopened.objections(), this)
-                : reopened;
-    }
-
-    ReopenedPlan plan(PlanFacts facts, Messages messages) {
+    public ReopenedPlan plan(PlanFacts facts, Messages messages) {
         var image = facts.image();
         var plan =
-                Consequences.areOfPlainWrite(file, facts)
-                        ? Requests.plan(file.request(), facts)
-                        : Requests.reviewed(file.request(), facts);
+                file.request() instanceof ConfigChange change
+                                && Consequences.areOfPlainWrite(file, facts)
+                        ? Consequences.plainWrite(change, facts)
+                        : Planner.plan(file.request(), facts);
         List<Remark> objections = begun ? List.of() : objections(plan, facts, messages);
         return new ReopenedPlan(
                 plan,

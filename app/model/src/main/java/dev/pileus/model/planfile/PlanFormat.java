@@ -8,7 +8,6 @@ import dev.pileus.api.yaml.YamlReader;
 import dev.pileus.api.yaml.YamlWriter;
 import dev.pileus.base.DurableFiles;
 import dev.pileus.base.Sha256;
-import dev.pileus.model.request.Requests;
 import dev.pileus.model.resources.edits.YamlDocument;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
@@ -17,9 +16,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -28,9 +25,6 @@ import java.util.function.Function;
 /// Writes and reads plan files. A checksum of the values detects edits and truncation, and ignores
 /// line ends, comments, quoting and the order of keys. It is not a signature.
 public final class PlanFormat {
-    /// The content of each format, from version 1 on.
-    private static final List<Class<? extends SavedPlan>> FORMATS =
-            List.of(PlanFile.class, Version2.class);
 
     private static final String VERSION_KEY = "pileus_plan";
     private static final String PLAN_KEY = "plan";
@@ -39,18 +33,6 @@ public final class PlanFormat {
             "# Run this plan with: pileus apply FILE\n# An edited file is refused.\n";
 
     private PlanFormat() {}
-
-    record Version2(
-            String title,
-            Instant savedAt,
-            PlannedCluster cluster,
-            Requests.View request,
-            List<PlanFile.Consequence> consequences)
-            implements SavedPlan {}
-
-    public static void save(PlanFile plan, Path file) throws PlanFileException {
-        save((SavedPlan) plan, file);
-    }
 
     /// Writes a plan file atomically, readable only by its owner.
     public static void save(SavedPlan plan, Path file) throws PlanFileException {
@@ -72,10 +54,6 @@ public final class PlanFormat {
         }
     }
 
-    public static String text(PlanFile plan) throws PlanFileException {
-        return text((SavedPlan) plan);
-    }
-
     /// Serialises a plan to the YAML text of a plan file, with its checksum.
     ///
     /// @throws PlanFileException if the text exceeds the size limit for loading a plan file
@@ -91,7 +69,7 @@ public final class PlanFormat {
     private static String text(SavedPlan plan, Function<Object, String> writer)
             throws PlanFileException {
         var document = new LinkedHashMap<String, Object>();
-        document.put(VERSION_KEY, FORMATS.indexOf(plan.getClass()) + 1);
+        document.put(VERSION_KEY, FormatVersions.of(RequestMapping.nameOf(plan.request())));
         document.put(PLAN_KEY, Objects.requireNonNull(RequestMapping.write(plan, plan.getClass())));
         var body = writer.apply(document);
         try {
@@ -109,18 +87,10 @@ public final class PlanFormat {
 
     /// Reads and verifies a plan file; stops reading soon after the size limit for plans.
     public static SavedPlan open(Path file) throws PlanFileException {
-        return read(file, FORMATS.size());
-    }
 
-    /// Reads a file as [#open] does, but refuses every format after the first.
-    public static PlanFile load(Path file) throws PlanFileException {
-        return (PlanFile) read(file, 1);
-    }
-
-    private static SavedPlan read(Path file, int newest) throws PlanFileException {
         var name = file.toString();
         try (var input = Files.newInputStream(file)) {
-            return plan(name, YamlReader.read(input), newest);
+            return plan(name, YamlReader.read(input));
         } catch (YamlException malformed) {
             var fault = YamlDocument.words(malformed.fault(), malformed.path());
             throw new PlanFileException(
@@ -140,8 +110,7 @@ public final class PlanFormat {
         }
     }
 
-    private static SavedPlan plan(String name, YamlNode document, int newest)
-            throws PlanFileException {
+    private static SavedPlan plan(String name, YamlNode document) throws PlanFileException {
         var version =
                 document.isMap() && document.get(VERSION_KEY).isScalar()
                         ? document.get(VERSION_KEY).text()
@@ -149,8 +118,9 @@ public final class PlanFormat {
         if (!version.matches("[1-9]\\d*")) {
             throw new PlanFileException(Phrase.of("planfile.notAPlan", name));
         }
-        if (version.length() > 9 || Integer.parseInt(version) > newest) {
-            throw new PlanFileException(Phrase.of("planfile.newer", name, version, newest));
+        if (version.length() > 9 || Integer.parseInt(version) > FormatVersions.NEWEST) {
+            throw new PlanFileException(
+                    Phrase.of("planfile.newer", name, version, FormatVersions.NEWEST));
         }
         var written = document.get(CHECKSUM_KEY).text();
         var computed = checksum(document);
@@ -163,11 +133,11 @@ public final class PlanFormat {
                             name));
         }
         try {
-            var plan =
-                    (SavedPlan)
-                            RequestMapping.read(
-                                    document.get(PLAN_KEY),
-                                    FORMATS.get(Integer.parseInt(version) - 1));
+            var plan = (SavedPlan) RequestMapping.read(document.get(PLAN_KEY), SavedPlan.class);
+            var request = RequestMapping.nameOf(plan.request());
+            if (FormatVersions.of(request) != Integer.parseInt(version)) {
+                throw new PlanFileException(Phrase.of("planfile.unknownName", name, request));
+            }
             var _ = plan.request().subject(); // throws for an empty selection
             return plan;
         } catch (RequestMapping.UnknownNameException unknown) {

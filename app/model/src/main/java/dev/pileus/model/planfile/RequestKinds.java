@@ -14,19 +14,52 @@ import dev.pileus.model.instances.forms.TagRequest;
 import dev.pileus.model.instances.iso.IsoRequest;
 import dev.pileus.model.join.MembershipRequest;
 import dev.pileus.model.repair.certificates.ClusterCertificateRequest;
+import dev.pileus.model.request.AccessRequest;
+import dev.pileus.model.request.ConfigChange;
+import dev.pileus.model.request.DefinitionChange;
+import dev.pileus.model.request.ExportRequest;
+import dev.pileus.model.request.FormationRequest;
+import dev.pileus.model.request.GroupRequest;
+import dev.pileus.model.request.ImageChange;
+import dev.pileus.model.request.ImportRequest;
+import dev.pileus.model.request.InstanceRequest;
+import dev.pileus.model.request.MemberRequest;
+import dev.pileus.model.request.RevokeTokenRequest;
+import dev.pileus.model.request.ScheduleRequest;
+import dev.pileus.model.request.SettingsRequest;
+import dev.pileus.model.request.VolumeRequest;
+import dev.pileus.model.request.WarningRequest;
 import dev.pileus.model.resources.edits.ResourceRequest;
 import dev.pileus.model.transfer.TransferRequest;
 import dev.pileus.model.transfer.VolumeTransferRequest;
 import java.util.List;
 
-/// The requests that plan files hold in format 2. The released `ChangeRequest` lists its own.
+/// The requests that plan files hold.
 public final class RequestKinds {
     /// One record, or one sealed interface of records, per feature. Their names and those of their
     /// components are the names in the file.
     public static final List<Class<? extends PlanRequest>> ALL =
             List.of(
-                    CopyRequest.class, // instances
-                    IsoRequest.class, // installation media
+                    ConfigChange.class,
+                    FieldEdit.class,
+                    ResourceRequest.class,
+                    DefinitionChange.class,
+                    ImageChange.class,
+                    VolumeRequest.class,
+                    WarningRequest.class,
+                    SettingsRequest.class,
+                    AccessRequest.class,
+                    ImportRequest.class,
+                    InstanceRequest.class,
+                    ApartRequest.class,
+                    CopyRequest.class,
+                    IsoRequest.class,
+                    ScheduleRequest.class,
+                    TagRequest.class,
+                    MemberRequest.class,
+                    GroupRequest.class,
+                    RevokeTokenRequest.class,
+                    ExportRequest.class,
                     BackupRequest.class,
                     BackupProof.class,
                     PruneRequest.class,
@@ -34,13 +67,15 @@ public final class RequestKinds {
                     PutBackRequest.class,
                     TransferRequest.class,
                     VolumeTransferRequest.class,
-                    MembershipRequest.class,
-                    ApartRequest.class,
                     BalanceRequest.class,
                     ClusterCertificateRequest.class,
-                    TagRequest.class,
-                    FieldEdit.class, // forms
-                    ResourceRequest.class); // every ResourceKind
+                    FormationRequest.class,
+                    MembershipRequest.class);
 
     private RequestKinds() {}
+
+    /// Returns whether a plan file can hold the request.
+    public static boolean includes(PlanRequest request) {
+        return ALL.stream().anyMatch(kind -> kind.isInstance(request));
+    }
 }

@@ -5,8 +5,6 @@ import dev.pileus.api.yaml.YamlNode;
 import dev.pileus.model.change.OmittedIfEmpty;
 import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.cluster.Subject;
-import dev.pileus.model.request.Plannable;
-import dev.pileus.model.request.Requests;
 import dev.pileus.model.resources.ResourceKind;
 import dev.pileus.model.resources.ResourceKinds;
 import java.lang.reflect.InvocationTargetException;
@@ -78,7 +76,7 @@ final class RequestMapping {
                 yield map;
             }
             case Enum<?> constant -> name(constant);
-            case Requests.View(var request) -> write(request, PlanRequest.class);
+
             case Record part when isOpen(raw) -> {
                 var kind = kinds().filter(one -> typeOf(one, raw).isInstance(part)).findFirst();
                 yield Collections.singletonMap(
@@ -133,9 +131,7 @@ final class RequestMapping {
             var id = String.join(", ", node.entries().keySet());
             return read(node.get(id), typeOf(named(id, kinds(), ResourceKind.Descriptor::id), raw));
         }
-        if (raw == Requests.View.class) {
-            return new Requests.View((PlanRequest) read(node, PlanRequest.class));
-        }
+
         if (hasCases(raw)) {
             var name = String.join(", ", node.entries().keySet());
             return read(node.get(name), named(name, cases(raw), RequestMapping::typeName));
@@ -223,9 +219,8 @@ final class RequestMapping {
                 : Stream.of(type);
     }
 
-    static String nameOf(Plannable request) {
-        Object named = request instanceof Requests.View(var inner) ? inner : request;
-        return typeName(named.getClass());
+    static String nameOf(PlanRequest request) {
+        return typeName(request.getClass());
     }
 
     /// Returns the name that a case declares for plan files, such as `member.evacuate`.

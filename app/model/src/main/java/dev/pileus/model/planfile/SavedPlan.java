@@ -1,47 +1,67 @@
 package dev.pileus.model.planfile;
 
-import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.planfile.PlanFile.Consequence;
-import dev.pileus.model.request.Contexts;
-import dev.pileus.model.request.Plannable;
-import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanRequest;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
 import java.time.Instant;
 import java.util.List;
 
-/// A saved plan of any format. A [ChangeRequest] is saved as a [PlanFile], in format 1, which
-/// earlier releases read too.
-public interface SavedPlan {
+/// The content of a plan file: a request, and the consequences that the user has reviewed.
+///
+/// @param title as it was shown when the plan was saved
+public record SavedPlan(
+        String title,
+        Instant savedAt,
+        PlannedCluster cluster,
+        PlanRequest request,
+        List<Consequence> consequences) {
+    public SavedPlan {
+        consequences = List.copyOf(consequences);
+    }
+
+    /// One effect or warning of a plan, saved so that it can be compared when the file is applied.
+    ///
+    /// @param fact what is compared: the same in every language, without times and load figures
+    /// @param text what is shown
+    public record Consequence(String fact, String text) {}
+
     /// Plans a request in order to save it.
     ///
     /// @param messages supplies the time and the language of the texts in the file
-    /// @throws PlanFileException if the request holds a secret, or the plan cannot run
-    /// @throws IllegalArgumentException if the request is not one of this library's
-    static SavedPlan of(
-            Plannable request,
-            ClusterImage image,
-            PlanningContext context,
-            PlannedCluster cluster,
-            Messages messages)
+    /// @throws PlanFileException if the request holds a secret or is not registered, or the plan
+    ///   cannot run
+    public static SavedPlan of(
+            PlanRequest request, PlanFacts facts, PlannedCluster cluster, Messages messages)
             throws PlanFileException {
-        return PlanFiles.INSTANCE.save(request, Contexts.facts(image, context), cluster, messages);
+        var secret = RequestSecrets.find(request);
+        if (secret.isPresent()) {
+            throw new PlanFileException(Phrase.of("planfile.unsaved.secret", secret.get()));
+        }
+        var plan = Planner.plan(request, facts);
+        if (!plan.obstacles().isEmpty()) {
+            throw new PlanFileException(Phrase.of("planfile.unsaved.obstacle"));
+        }
+        if (plan.isEmpty()) {
+            throw new PlanFileException(Phrase.of("planfile.unsaved.empty"));
+        }
+        if (!RequestKinds.includes(request)) {
+            throw new PlanFileException(Phrase.of("planfile.unsaved.noRequest"));
+        }
+        return new SavedPlan(
+                plan.sheet(messages).title(),
+                messages.moments().now(),
+                cluster,
+                request,
+                Consequences.of(request, facts, messages));
     }
 
-    String title();
-
-    Instant savedAt();
-
-    PlannedCluster cluster();
-
-    Plannable request();
-
-    List<Consequence> consequences();
-
     /// Returns a name for the file, such as `member-evacuate-m2.yaml`.
-    default String suggestedName() {
-        var subjects = request().subject().all();
+    public String suggestedName() {
+        var subjects = request.subject().all();
         var name =
-                RequestMapping.nameOf(request())
+                RequestMapping.nameOf(request)
                         + (subjects.size() == 1 ? "-" + subjects.getFirst().name() : "");
         return name.replaceAll("[^\\p{L}\\p{N}_]+", "-").replaceFirst("-$", "") + ".yaml";
     }

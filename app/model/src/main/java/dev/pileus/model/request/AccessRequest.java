@@ -1,6 +1,11 @@
 package dev.pileus.model.request;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import dev.pileus.model.change.Footprint;
+import dev.pileus.model.change.Need;
+import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanRequest;
+import dev.pileus.model.change.Right;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.settings.access.ClientRestriction;
@@ -8,13 +13,21 @@ import dev.pileus.model.settings.access.ClientRevocation;
 import dev.pileus.model.settings.access.ClientScope;
 import dev.pileus.model.settings.access.TrustTokenPlan;
 import dev.pileus.model.settings.access.TrustTokenRevocation;
+import java.util.List;
 
 /// A change of which clients the cluster trusts, and with which projects.
-public sealed interface AccessRequest extends ChangeRequest {
+public sealed interface AccessRequest extends PlanRequest {
+    @Override
+    Entity subject();
 
     @Override
-    default boolean needsAdministrator() {
-        return true;
+    default List<Need<?>> needs(ClusterImage image) {
+        return List.of();
+    }
+
+    @Override
+    default boolean plansRemainder() {
+        return false;
     }
 
     /// Issues a token with which one client becomes trusted under this name.
@@ -27,8 +40,13 @@ public sealed interface AccessRequest extends ChangeRequest {
         }
 
         @Override
-        public TrustTokenPlan draft(ClusterImage image, PlanningContext context) {
-            return TrustTokenPlan.of(image, name, scope, context.commands(image));
+        public Footprint touches(PlanFacts facts) {
+            return Footprint.of(Right.CREATE, subject());
+        }
+
+        @Override
+        public TrustTokenPlan draft(PlanFacts facts) {
+            return TrustTokenPlan.of(facts.image(), name, scope, facts.commands());
         }
     }
 
@@ -44,8 +62,13 @@ public sealed interface AccessRequest extends ChangeRequest {
         }
 
         @Override
-        public TrustTokenRevocation draft(ClusterImage image, PlanningContext context) {
-            return TrustTokenRevocation.of(image, operation, name, context.commands(image));
+        public Footprint touches(PlanFacts facts) {
+            return Footprint.of(Right.ADMINISTER, subject());
+        }
+
+        @Override
+        public TrustTokenRevocation draft(PlanFacts facts) {
+            return TrustTokenRevocation.of(facts.image(), operation, name, facts.commands());
         }
     }
 
@@ -61,11 +84,16 @@ public sealed interface AccessRequest extends ChangeRequest {
         }
 
         @Override
-        public ClientRestriction draft(ClusterImage image, PlanningContext context) {
+        public Footprint touches(PlanFacts facts) {
+            return Footprint.of(Right.EDIT, subject());
+        }
+
+        @Override
+        public ClientRestriction draft(PlanFacts facts) {
             return ClientRestriction.of(
-                    image,
+                    facts.image(),
                     new ClientRestriction.Change(fingerprint, before, after),
-                    context.commands(image));
+                    facts.commands());
         }
     }
 
@@ -79,8 +107,13 @@ public sealed interface AccessRequest extends ChangeRequest {
         }
 
         @Override
-        public ClientRevocation draft(ClusterImage image, PlanningContext context) {
-            return ClientRevocation.of(image, fingerprint, context.commands(image));
+        public Footprint touches(PlanFacts facts) {
+            return Footprint.of(Right.DELETE, subject());
+        }
+
+        @Override
+        public ClientRevocation draft(PlanFacts facts) {
+            return ClientRevocation.of(facts.image(), fingerprint, facts.commands());
         }
     }
 }

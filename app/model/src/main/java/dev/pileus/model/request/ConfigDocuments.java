@@ -10,6 +10,7 @@ import dev.pileus.api.InstanceUpdate;
 import dev.pileus.api.MemberUpdate;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Versioned;
+import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.members.RoleGuard;
@@ -55,20 +56,12 @@ public final class ConfigDocuments {
 
     /// Returns the same as [#of] for a subject of any kind.
     public static Optional<YamlDocument<?>> ofSubject(
-            Subject subject, ServerApi server, Consumer<Plannable> send) {
+            Subject subject, ServerApi server, Consumer<PlanRequest> send) {
         return subject instanceof Entity entity
                 ? of(entity, server, send::accept)
                 : ResourceKinds.of(subject)
                         .map(kind ->
-                                document(
-                                        kind,
-                                        subject,
-                                        server,
-                                        (one, update, etag) ->
-                                                Requests.plannable(
-                                                        new ResourceRequest.Edit(
-                                                                one, update, etag)),
-                                        send));
+                                document(kind, subject, server, ResourceRequest.Edit::new, send));
     }
 
     private static YamlDocument<MemberUpdate> member(

@@ -1,39 +1,91 @@
 package dev.pileus.model.request;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import dev.pileus.model.change.Footprint;
+import dev.pileus.model.change.Need;
+import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanRequest;
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.RefusedPlan;
+import dev.pileus.model.change.Right;
+import dev.pileus.model.change.Sources;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.definitions.DefinitionDeletion;
 import dev.pileus.model.definitions.DefinitionPlan;
 import dev.pileus.model.definitions.DefinitionRequest;
+import dev.pileus.model.definitions.DiskReview;
 import dev.pileus.model.definitions.ProfileOrProject;
-import dev.pileus.model.resources.ResourceKinds;
+import dev.pileus.model.join.check.NewPoolDisks;
+import dev.pileus.model.members.AbsentMembers;
+import dev.pileus.model.resources.BridgeSubnets;
+import dev.pileus.model.resources.edits.ResourceRequest;
 import java.util.List;
 import java.util.Map;
 
 /// A change of storage pools, networks, profiles or projects, or the deletion of images.
-public sealed interface DefinitionChange extends ChangeRequest {
+public sealed interface DefinitionChange extends PlanRequest {
+    @Override
+    Entity subject();
+
+    @Override
+    default List<Need<?>> needs(ClusterImage image) {
+        return List.of();
+    }
+
+    @Override
+    default boolean plansRemainder() {
+        return false;
+    }
+
+    /// Returns the request that deletes a selection of any registered kind of resource.
+    static PlanRequest deletion(Subject selection) {
+        return selection instanceof Entity entity
+                ? new Delete(entity.all())
+                : new ResourceRequest.Delete(List.copyOf(selection.all()));
+    }
+
     /// Creates a storage pool or network, or finishes a pending one.
     @JsonTypeName("definition.define")
     record Define(DefinitionRequest wanted) implements DefinitionChange {
+        /// Reads what the disks of a new pool hold.
+        private record Disks(DefinitionRequest wanted) implements Need<DiskReview> {
+            @Override
+            public DiskReview read(Sources sources, ClusterImage image) {
+                return new NewPoolDisks(wanted, sources, image).read();
+            }
+        }
+
         @Override
         public Entity subject() {
             return wanted.entity();
         }
 
         @Override
-        public DefinitionPlan draft(ClusterImage image, PlanningContext context) {
-            return DefinitionPlan.of(wanted, image, context.commands(image), context.disks());
+        public List<Need<?>> needs(ClusterImage image) {
+            return wanted.mayFormatDisks() ? List.of(new Disks(wanted)) : List.of();
+        }
+
+        @Override
+        public Footprint touches(PlanFacts facts) {
+            return Footprint.of(Right.CREATE, subject()).on(facts.image().memberNames());
+        }
+
+        @Override
+        public PlannedChange draft(PlanFacts facts) {
+            var image = facts.image();
+            var disks = facts.find(new Disks(wanted)).orElse(DiskReview.NONE);
+            var plan = DefinitionPlan.of(wanted, image, facts.commands(), disks);
+            return BridgeSubnets.clashOfNew(wanted.type(), wanted.config(), image)
+                    .filter(_ -> !wanted.in(image).isCreated())
+                    .map(clash -> RefusedPlan.of(plan, clash))
+                    .orElseGet(() -> AbsentMembers.creation(plan, image));
         }
 
         @Override
         public boolean plansRemainder() {
             return true;
-        }
-
-        @Override
-        public boolean needsAdministrator() {
-            return ResourceKinds.isClusterWide(subject());
         }
     }
 
@@ -47,8 +99,13 @@ public sealed interface DefinitionChange extends ChangeRequest {
         }
 
         @Override
-        public ProfileOrProject draft(ClusterImage image, PlanningContext context) {
-            return new ProfileOrProject(subject(), description, Map.of(), context.commands(image));
+        public Footprint touches(PlanFacts facts) {
+            return Footprint.of(Right.CREATE, subject());
+        }
+
+        @Override
+        public ProfileOrProject draft(PlanFacts facts) {
+            return new ProfileOrProject(subject(), description, Map.of(), facts.commands());
         }
     }
 
@@ -66,13 +123,13 @@ public sealed interface DefinitionChange extends ChangeRequest {
         }
 
         @Override
-        public ProfileOrProject draft(ClusterImage image, PlanningContext context) {
-            return new ProfileOrProject(subject(), description, config, context.commands(image));
+        public Footprint touches(PlanFacts facts) {
+            return Footprint.of(Right.CREATE, subject());
         }
 
         @Override
-        public boolean needsAdministrator() {
-            return true;
+        public ProfileOrProject draft(PlanFacts facts) {
+            return new ProfileOrProject(subject(), description, config, facts.commands());
         }
     }
 
@@ -90,19 +147,29 @@ public sealed interface DefinitionChange extends ChangeRequest {
             return Entity.of(entities).orElseThrow();
         }
 
+        /// Occupies every member for a pool or network, which a member that goes down would leave
+        /// half deleted.
         @Override
-        public DefinitionDeletion draft(ClusterImage image, PlanningContext context) {
-            return DefinitionDeletion.of(entities, image.definitions(), context.commands(image));
+        public Footprint touches(PlanFacts facts) {
+            boolean everywhere =
+                    entities.stream()
+                            .anyMatch(entity ->
+                                    entity instanceof Entity.StoragePool
+                                            || entity instanceof Entity.Network);
+            return Footprint.of(Right.DELETE, subject())
+                    .on(everywhere ? facts.image().memberNames() : List.of());
+        }
+
+        @Override
+        public PlannedChange draft(PlanFacts facts) {
+            var plan =
+                    DefinitionDeletion.of(entities, facts.image().definitions(), facts.commands());
+            return AbsentMembers.deletion(plan, entities, facts.image());
         }
 
         @Override
         public boolean plansRemainder() {
             return true;
-        }
-
-        @Override
-        public boolean needsAdministrator() {
-            return entities.stream().anyMatch(ResourceKinds::isClusterWide);
         }
     }
 }

@@ -2,6 +2,11 @@ package dev.pileus.model.request;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.ClusterGroup;
+import dev.pileus.model.change.Footprint;
+import dev.pileus.model.change.Need;
+import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanRequest;
+import dev.pileus.model.change.Right;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.members.GroupEdit;
@@ -10,11 +15,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/// A change of a cluster group.
-public sealed interface GroupRequest extends ChangeRequest {
+/// A change of a cluster group. It occupies the members that join or leave, since a group decides
+/// where instances may go.
+public sealed interface GroupRequest extends PlanRequest {
     @Override
-    default boolean needsAdministrator() {
-        return true;
+    Entity subject();
+
+    @Override
+    default List<Need<?>> needs(ClusterImage image) {
+        return List.of();
+    }
+
+    @Override
+    default boolean plansRemainder() {
+        return false;
     }
 
     /// Creates a group.
@@ -30,10 +44,15 @@ public sealed interface GroupRequest extends ChangeRequest {
         }
 
         @Override
-        public GroupEdit draft(ClusterImage image, PlanningContext context) {
+        public Footprint touches(PlanFacts facts) {
+            return Footprint.of(Right.ADMINISTER, subject()).on(members);
+        }
+
+        @Override
+        public GroupEdit draft(PlanFacts facts) {
             var group = new ClusterGroup(name, description, members, Map.of(), List.of());
             return GroupEdit.of(
-                    image, Optional.empty(), Optional.of(group), context.commands(image));
+                    facts.image(), Optional.empty(), Optional.of(group), facts.commands());
         }
     }
 
@@ -60,8 +79,13 @@ public sealed interface GroupRequest extends ChangeRequest {
         }
 
         @Override
-        public GroupEdit draft(ClusterImage image, PlanningContext context) {
-            var before = current(image, name);
+        public Footprint touches(PlanFacts facts) {
+            return Footprint.of(Right.ADMINISTER, subject()).on(added).on(removed);
+        }
+
+        @Override
+        public GroupEdit draft(PlanFacts facts) {
+            var before = current(facts.image(), name);
             var members = new TreeSet<>(before.members());
             members.addAll(added);
             removed.forEach(members::remove);
@@ -73,7 +97,7 @@ public sealed interface GroupRequest extends ChangeRequest {
                             before.config(),
                             before.usedBy());
             return GroupEdit.of(
-                    image, Optional.of(before), Optional.of(after), context.commands(image));
+                    facts.image(), Optional.of(before), Optional.of(after), facts.commands());
         }
 
         /// Returns the request for the differences between two states of a group.
@@ -101,12 +125,18 @@ public sealed interface GroupRequest extends ChangeRequest {
         }
 
         @Override
-        public GroupEdit draft(ClusterImage image, PlanningContext context) {
+        public Footprint touches(PlanFacts facts) {
+            return Footprint.of(Right.ADMINISTER, subject())
+                    .on(current(facts.image(), name).members());
+        }
+
+        @Override
+        public GroupEdit draft(PlanFacts facts) {
             return GroupEdit.of(
-                    image,
-                    Optional.of(current(image, name)),
+                    facts.image(),
+                    Optional.of(current(facts.image(), name)),
                     Optional.empty(),
-                    context.commands(image));
+                    facts.commands());
         }
     }
 

@@ -1,17 +1,38 @@
 package dev.pileus.model.request;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import dev.pileus.model.change.Footprint;
 import dev.pileus.model.change.MissingSubject;
+import dev.pileus.model.change.Need;
+import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.Right;
+import dev.pileus.model.change.Sources;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.definitions.ImageImport;
 import dev.pileus.model.definitions.ImageNaming;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
-/// The import of an image, or a change of its aliases. The alias of an import may be empty.
-public sealed interface ImageChange extends ChangeRequest {
+/// The import of an image, or a change of its aliases. The alias of an import may be empty. It
+/// occupies no member: an image belongs to none, and an import that is cut off leaves nothing.
+public sealed interface ImageChange extends PlanRequest {
+    @Override
+    Entity subject();
+
+    @Override
+    default List<Need<?>> needs(ClusterImage image) {
+        return List.of();
+    }
+
+    @Override
+    default boolean plansRemainder() {
+        return false;
+    }
+
     /// Uploads an image from this computer.
     ///
     /// @param rootfs the separate root file system of a split image
@@ -24,12 +45,14 @@ public sealed interface ImageChange extends ChangeRequest {
         }
 
         @Override
-        public ImageImport draft(ClusterImage image, PlanningContext context) {
+        public Footprint touches(PlanFacts facts) {
+            return Footprint.of(Right.CREATE, subject());
+        }
+
+        @Override
+        public ImageImport draft(PlanFacts facts) {
             return new ImageImport(
-                    new ImageImport.Source.File(file, rootfs),
-                    project,
-                    alias,
-                    context.commands(image));
+                    new ImageImport.Source.File(file, rootfs), project, alias, facts.commands());
         }
     }
 
@@ -45,12 +68,17 @@ public sealed interface ImageChange extends ChangeRequest {
         }
 
         @Override
-        public ImageImport draft(ClusterImage image, PlanningContext context) {
+        public Footprint touches(PlanFacts facts) {
+            return Footprint.of(Right.CREATE, subject());
+        }
+
+        @Override
+        public ImageImport draft(PlanFacts facts) {
             return new ImageImport(
                     new ImageImport.Source.Published(server, name, machine),
                     project,
                     alias,
-                    context.commands(image));
+                    facts.commands());
         }
     }
 
@@ -59,24 +87,39 @@ public sealed interface ImageChange extends ChangeRequest {
     /// @param cluster the name of a saved connection
     /// @param name an alias there, or the beginning of a fingerprint
     @JsonTypeName("image.copy")
-    record Copy(String project, String cluster, String name, String alias) implements ImageChange {
+    record Copy(String project, String cluster, String name, String alias)
+            implements ImageChange, Need<Optional<ImageImport.Source>> {
         @Override
         public Entity subject() {
             return new Entity.Image(project, name);
         }
 
         @Override
-        public PlannedChange draft(ClusterImage image, PlanningContext context) {
-            return context.imageSources()
-                    .flatMap(sources ->
-                            sources.clusters().stream()
-                                    .filter(saved -> saved.name().equals(cluster))
-                                    .findFirst()
-                                    .map(saved ->
-                                            new ImageImport.Source.Elsewhere(
-                                                    saved, name, sources.connector())))
-                    .<PlannedChange>map(source ->
-                            new ImageImport(source, project, alias, context.commands(image)))
+        public List<Need<?>> needs(ClusterImage image) {
+            return List.of(this);
+        }
+
+        /// Finds the saved connection, without opening it.
+        @Override
+        public Optional<ImageImport.Source> read(Sources sources, ClusterImage image) {
+            return sources.book().connections().stream()
+                    .filter(saved -> saved.name().equals(cluster))
+                    .findFirst()
+                    .map(saved ->
+                            new ImageImport.Source.Elsewhere(saved, name, sources.connector()));
+        }
+
+        @Override
+        public Footprint touches(PlanFacts facts) {
+            return Footprint.of(Right.CREATE, subject());
+        }
+
+        @Override
+        public PlannedChange draft(PlanFacts facts) {
+            return facts.find(this)
+                    .orElse(Optional.empty())
+                    .<PlannedChange>map(
+                            source -> new ImageImport(source, project, alias, facts.commands()))
                     .orElseGet(() -> new MissingSubject(cluster));
         }
     }
@@ -85,8 +128,13 @@ public sealed interface ImageChange extends ChangeRequest {
     @JsonTypeName("image.add-alias")
     record AddAlias(Entity.Image subject, String alias) implements ImageChange {
         @Override
-        public ImageNaming draft(ClusterImage image, PlanningContext context) {
-            return new ImageNaming(subject, alias, false, context.commands(image));
+        public Footprint touches(PlanFacts facts) {
+            return Footprint.of(Right.ADD_ALIAS, subject());
+        }
+
+        @Override
+        public ImageNaming draft(PlanFacts facts) {
+            return new ImageNaming(subject, alias, false, facts.commands());
         }
     }
 
@@ -94,8 +142,13 @@ public sealed interface ImageChange extends ChangeRequest {
     @JsonTypeName("image.remove-alias")
     record RemoveAlias(Entity.Image subject, String alias) implements ImageChange {
         @Override
-        public ImageNaming draft(ClusterImage image, PlanningContext context) {
-            return new ImageNaming(subject, alias, true, context.commands(image));
+        public Footprint touches(PlanFacts facts) {
+            return Footprint.of(Right.REMOVE_ALIAS, subject());
+        }
+
+        @Override
+        public ImageNaming draft(PlanFacts facts) {
+            return new ImageNaming(subject, alias, true, facts.commands());
         }
     }
 }

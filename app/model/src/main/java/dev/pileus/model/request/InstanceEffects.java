@@ -139,7 +139,7 @@ public final class InstanceEffects {
         if (plan.need().isCustom()) {
             var copy = new VolumeRequest.Copy(volume, volume.pool(), name, volume.location());
             return note.because(Phrase.of("instances.later.copy.then"))
-                    .withRemedy(Phrase.of("instances.later.copy.volume"), Requests.of(copy));
+                    .withRemedy(Phrase.of("instances.later.copy.volume"), copy);
         }
         var instance = new InstanceKey(volume.project(), volume.name());
         var copy = new SnapshotCopy(snapshot, name, volume.location(), plan.later().devices());

@@ -4,22 +4,51 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.Instance;
 import dev.pileus.api.NewInstance;
 import dev.pileus.model.archives.twins.Twins;
+import dev.pileus.model.change.Footprint;
+import dev.pileus.model.change.Need;
+import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanRequest;
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.RefusedPlan;
+import dev.pileus.model.change.Right;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.forecast.Quorum;
+import dev.pileus.model.instances.CautionedCreation;
 import dev.pileus.model.instances.InstanceCreation;
 import dev.pileus.model.instances.InstanceDeletion;
 import dev.pileus.model.instances.InstanceEdit;
+import dev.pileus.model.instances.InstanceRefusals;
+import dev.pileus.model.instances.LaterSnapshots;
 import dev.pileus.model.instances.PowerChange;
 import dev.pileus.model.instances.PowerChange.Power;
+import dev.pileus.model.instances.RollbackPlan;
+import dev.pileus.model.instances.SnapshotTime;
 import dev.pileus.model.instances.apart.ApartLaunch;
 import dev.pileus.model.instances.move.InstanceMove;
+import dev.pileus.model.instances.move.ReplicaReadiness;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
 /// A change of instances. A list of instances has at least one.
-public sealed interface InstanceRequest extends ChangeRequest {
+public sealed interface InstanceRequest extends PlanRequest {
+    @Override
+    Entity subject();
+
+    @Override
+    default List<Need<?>> needs(ClusterImage image) {
+        return List.of();
+    }
+
+    @Override
+    default boolean plansRemainder() {
+        return false;
+    }
+
     /// Creates an instance from an image or as a copy.
     ///
     /// @param target a member, or `@GROUP`; empty for automatic placement, which keeps the rule of
@@ -33,10 +62,26 @@ public sealed interface InstanceRequest extends ChangeRequest {
         }
 
         @Override
-        public InstanceCreation draft(ClusterImage image, PlanningContext context) {
-            var member = new ApartLaunch(image, project, instance).target(target);
-            var wanted = Twins.ofCopy(instance, project, starts, image);
-            return new InstanceCreation(project, wanted, member, starts, context.commands(image));
+        public Footprint touches(PlanFacts facts) {
+            return Footprint.of(Right.CREATE, subject())
+                    .and(starts ? Right.POWER : Right.NONE, subject())
+                    .on(target);
+        }
+
+        @Override
+        public PlannedChange draft(PlanFacts facts) {
+            var plan = CautionedCreation.of(creation(facts), facts.image());
+            return new InstanceRefusals(facts.image())
+                    .ofDisk(target, instance.devices())
+                    .map(reason -> RefusedPlan.of(plan, reason))
+                    .orElse(plan);
+        }
+
+        /// Returns the creation without its checks, for the preview of a form.
+        public InstanceCreation creation(PlanFacts facts) {
+            var member = new ApartLaunch(facts.image(), project, instance).target(target);
+            var wanted = Twins.ofCopy(instance, project, starts, facts.image());
+            return new InstanceCreation(project, wanted, member, starts, facts.commands());
         }
     }
 
@@ -57,17 +102,28 @@ public sealed interface InstanceRequest extends ChangeRequest {
         }
 
         @Override
-        public PowerChange draft(ClusterImage image, PlanningContext context) {
+        public Footprint touches(PlanFacts facts) {
+            return Footprint.of(Right.POWER, subject());
+        }
+
+        @Override
+        public PlannedChange draft(PlanFacts facts) {
+            var image = facts.image();
             var left =
                     instances.stream()
-                            .filter(key -> image.instance(key).filter(this::needs).isPresent())
+                            .filter(key -> image.instance(key).filter(this::isPending).isPresent())
                             .toList();
-            return PowerChange.of(
-                    power,
-                    left.isEmpty() ? instances : left,
-                    force,
-                    image,
-                    context.commands(image));
+            var plan =
+                    PowerChange.of(
+                            power,
+                            left.isEmpty() ? instances : left,
+                            force,
+                            image,
+                            facts.commands());
+            return new InstanceRefusals(image)
+                    .ofPower(this)
+                    .map(reason -> RefusedPlan.of(plan, reason))
+                    .orElse(plan);
         }
 
         @Override
@@ -92,7 +148,7 @@ public sealed interface InstanceRequest extends ChangeRequest {
             return new ChangePower(Power.START, instances, false, Instant.EPOCH);
         }
 
-        private boolean needs(Instance now) {
+        private boolean isPending(Instance now) {
             return switch (power) {
                 case RESTART -> !now.isRunning() || !now.lastUsedAt().isAfter(lastStart);
                 case START -> !now.isUp();
@@ -114,8 +170,16 @@ public sealed interface InstanceRequest extends ChangeRequest {
         }
 
         @Override
-        public InstanceDeletion draft(ClusterImage image, PlanningContext context) {
-            return InstanceDeletion.of(image, instances, context.commands(image));
+        public Footprint touches(PlanFacts facts) {
+            var image = facts.image();
+            return Footprint.of(Right.DELETE, subject())
+                    .stopping(image.instancesOf(subject()), Instance::isUp)
+                    .on(livingMembers(subject(), image));
+        }
+
+        @Override
+        public InstanceDeletion draft(PlanFacts facts) {
+            return InstanceDeletion.of(facts.image(), instances, facts.commands());
         }
 
         @Override
@@ -137,8 +201,33 @@ public sealed interface InstanceRequest extends ChangeRequest {
         }
 
         @Override
-        public InstanceMove draft(ClusterImage image, PlanningContext context) {
-            return InstanceMove.of(image, instances, member, context.commands(image));
+        public List<Need<?>> needs(ClusterImage image) {
+            return Quorum.of(image).holds()
+                    ? ReplicaReadiness.of(image.instancesOf(subject()).stream())
+                    : List.of();
+        }
+
+        /// Needs no right to stop a virtual machine, which may migrate live.
+        @Override
+        public Footprint touches(PlanFacts facts) {
+            var image = facts.image();
+            return Footprint.of(Right.EDIT, subject())
+                    .stopping(
+                            image.instancesOf(subject()),
+                            instance -> instance.isUp() && !instance.isVirtualMachine())
+                    .on(member)
+                    .on(livingMembers(subject(), image));
+        }
+
+        @Override
+        public InstanceMove draft(PlanFacts facts) {
+            return InstanceMove.of(
+                    ReplicaReadiness.inform(facts), instances, member, facts.commands());
+        }
+
+        /// Returns the move as if every running replica were ready, for the preview of a drag.
+        public InstanceMove preview(PlanFacts facts) {
+            return InstanceMove.of(facts.image(), instances, member, facts.commands());
         }
 
         @Override
@@ -156,13 +245,18 @@ public sealed interface InstanceRequest extends ChangeRequest {
         }
 
         @Override
-        public InstanceEdit draft(ClusterImage image, PlanningContext context) {
+        public Footprint touches(PlanFacts facts) {
+            return Footprint.of(Right.EDIT, subject()).onMembersOf(subject(), facts.image());
+        }
+
+        @Override
+        public InstanceEdit draft(PlanFacts facts) {
             return InstanceEdit.of(
                     InstanceEdit.Kind.RENAME,
                     List.of(instance),
                     name,
-                    image,
-                    context.commands(image));
+                    facts.image(),
+                    facts.commands());
         }
     }
 
@@ -179,13 +273,23 @@ public sealed interface InstanceRequest extends ChangeRequest {
         }
 
         @Override
-        public InstanceEdit draft(ClusterImage image, PlanningContext context) {
-            return InstanceEdit.of(
-                    InstanceEdit.Kind.SNAPSHOT,
-                    instances,
-                    snapshot,
-                    image,
-                    context.commands(image));
+        public Footprint touches(PlanFacts facts) {
+            return Footprint.of(Right.SNAPSHOTS, subject()).onMembersOf(subject(), facts.image());
+        }
+
+        @Override
+        public PlannedChange draft(PlanFacts facts) {
+            var plan =
+                    InstanceEdit.of(
+                            InstanceEdit.Kind.SNAPSHOT,
+                            instances,
+                            snapshot,
+                            facts.image(),
+                            facts.commands());
+            return new InstanceRefusals(facts.image())
+                    .ofDisks(subject())
+                    .map(reason -> RefusedPlan.of(plan, reason))
+                    .orElse(plan);
         }
     }
 
@@ -198,13 +302,36 @@ public sealed interface InstanceRequest extends ChangeRequest {
         }
 
         @Override
-        public InstanceEdit draft(ClusterImage image, PlanningContext context) {
-            return InstanceEdit.of(
-                    InstanceEdit.Kind.REVERT,
-                    List.of(instance),
-                    snapshot,
-                    image,
-                    context.commands(image));
+        public List<Need<?>> needs(ClusterImage image) {
+            var needs = new ArrayList<Need<?>>();
+            LaterSnapshots.of(instance, snapshot, image).ifPresent(needs::add);
+            needs.add(SnapshotTime.of(instance, snapshot));
+            return needs;
+        }
+
+        @Override
+        public Footprint touches(PlanFacts facts) {
+            return Footprint.of(Right.EDIT, subject()).onMembersOf(subject(), facts.image());
+        }
+
+        @Override
+        public PlannedChange draft(PlanFacts facts) {
+            var image = facts.image();
+            var plan =
+                    InstanceEdit.of(
+                            InstanceEdit.Kind.REVERT,
+                            List.of(instance),
+                            snapshot,
+                            image,
+                            facts.commands());
+            var checked =
+                    new InstanceRefusals(image)
+                            .ofDisks(subject())
+                            .map(reason -> RefusedPlan.of(plan, reason))
+                            .orElse(plan);
+            return LaterSnapshots.of(instance, snapshot, image)
+                    .map(need -> RollbackPlan.of(need, checked, facts))
+                    .orElse(checked);
         }
     }
 
@@ -217,13 +344,23 @@ public sealed interface InstanceRequest extends ChangeRequest {
         }
 
         @Override
-        public InstanceEdit draft(ClusterImage image, PlanningContext context) {
+        public List<Need<?>> needs(ClusterImage image) {
+            return List.of(SnapshotTime.of(instance, snapshot));
+        }
+
+        @Override
+        public Footprint touches(PlanFacts facts) {
+            return Footprint.of(Right.SNAPSHOTS, subject());
+        }
+
+        @Override
+        public InstanceEdit draft(PlanFacts facts) {
             return InstanceEdit.of(
                     InstanceEdit.Kind.FORGET,
                     List.of(instance),
                     snapshot,
-                    image,
-                    context.commands(image));
+                    facts.image(),
+                    facts.commands());
         }
     }
 
@@ -233,5 +370,15 @@ public sealed interface InstanceRequest extends ChangeRequest {
                                 .<Entity>map(key -> new Entity.Instance(key.project(), key.name()))
                                 .toList())
                 .orElseThrow();
+    }
+
+    /// Returns the members of the subject's instances, except dead ones: a rescue does not involve
+    /// them.
+    private static List<String> livingMembers(Entity subject, ClusterImage image) {
+        return image.instancesOf(subject).stream()
+                .flatMap(instance -> image.member(instance.location()).stream())
+                .filter(member -> !member.isSilent())
+                .map(MemberImage::name)
+                .toList();
     }
 }

@@ -1,23 +1,54 @@
 package dev.pileus.model.request;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import dev.pileus.model.change.Footprint;
+import dev.pileus.model.change.Need;
+import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanRequest;
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.RefusedPlan;
+import dev.pileus.model.change.Right;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.Subject;
+import dev.pileus.model.definitions.VolumeListing;
 import dev.pileus.model.forecast.EvacuationMode;
+import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.forecast.RestoreMode;
-import dev.pileus.model.forecast.maintenance.ReleasedForecasts;
-import dev.pileus.model.forecast.maintenance.RestorePlan;
-import dev.pileus.model.members.MaintenancePlan;
+import dev.pileus.model.forecast.maintenance.Forecaster;
+import dev.pileus.model.instances.move.ReplicaReadiness;
+import dev.pileus.model.members.CephRemovalCheck;
+import dev.pileus.model.members.CephRemovalPlan;
+import dev.pileus.model.members.HostServicePlan;
+import dev.pileus.model.members.MaintenanceRefusals;
 import dev.pileus.model.members.MemberEdit;
 import dev.pileus.model.members.MemberMaintenance;
-import dev.pileus.model.members.MemberRemoval;
+import dev.pileus.model.members.RemovalPlan;
+import dev.pileus.model.members.maintenance.DisplacedInstances;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /// A change of cluster members.
-public sealed interface MemberRequest extends ChangeRequest {
+public sealed interface MemberRequest extends PlanRequest {
     @Override
-    default boolean needsAdministrator() {
-        return true;
+    Entity subject();
+
+    @Override
+    default List<Need<?>> needs(ClusterImage image) {
+        return List.of();
+    }
+
+    @Override
+    default Footprint touches(PlanFacts facts) {
+        return Footprint.of(Right.ADMINISTER, subject())
+                .on(subject().all().stream().map(Subject::name).toList());
+    }
+
+    @Override
+    default boolean plansRemainder() {
+        return false;
     }
 
     /// Moves or stops the instances of a member and puts it into maintenance.
@@ -29,10 +60,20 @@ public sealed interface MemberRequest extends ChangeRequest {
         }
 
         @Override
-        public MaintenancePlan draft(ClusterImage image, PlanningContext context) {
-            var plan = MemberMaintenance.evacuation(image, member, mode, context.commands(image));
-            return new MaintenancePlan(
-                    ReleasedForecasts.encode(plan.forecast()), plan.commands(), "", plan.ceph());
+        public List<Need<?>> needs(ClusterImage image) {
+            return Quorum.of(image).holds()
+                    ? ReplicaReadiness.of(image.instancesOn(member).stream())
+                    : List.of();
+        }
+
+        @Override
+        public PlannedChange draft(PlanFacts facts) {
+            var image = ReplicaReadiness.inform(facts);
+            var plan = MemberMaintenance.evacuation(image, member, mode, facts.commands());
+            return MaintenanceRefusals.of(plan.forecast(), image)
+                    .filter(_ -> plan.obstacles().isEmpty())
+                    .map(reason -> RefusedPlan.of(plan, reason))
+                    .orElseGet(() -> HostServicePlan.evacuation(plan, image, member));
         }
 
         @Override
@@ -52,11 +93,23 @@ public sealed interface MemberRequest extends ChangeRequest {
         }
 
         @Override
-        public MaintenancePlan draft(ClusterImage image, PlanningContext context) {
-            return new MaintenancePlan(
-                    RestorePlan.of(image, member, mode, context.remote()),
-                    context.commands(image),
-                    domain);
+        public List<Need<?>> needs(ClusterImage image) {
+            if (!Quorum.of(image).holds()) {
+                return List.of();
+            }
+            var returning = DisplacedInstances.running(image.instances(), member);
+            return ReplicaReadiness.of(
+                    returning.stream().flatMap(key -> image.instance(key).stream()));
+        }
+
+        @Override
+        public PlannedChange draft(PlanFacts facts) {
+            var image = ReplicaReadiness.inform(facts);
+            var forecast = Forecaster.INSTANCE.restore(image, member, mode, facts.remote());
+            var plan = new MemberMaintenance(forecast, facts.commands(), domain, false);
+            return MaintenanceRefusals.of(forecast, image)
+                    .map(reason -> RefusedPlan.of(plan, reason))
+                    .orElse(plan);
         }
 
         @Override
@@ -65,8 +118,8 @@ public sealed interface MemberRequest extends ChangeRequest {
         }
     }
 
-    /// Removes a member from the cluster. The plan warns if the planning context lacks the volumes,
-    /// and is blocked if the member is part of Ceph and the context lacks Ceph's removal check.
+    /// Removes a member from the cluster. The plan warns if the volumes are not known, and is
+    /// blocked if the member is part of Ceph and Ceph was not asked.
     @JsonTypeName("member.remove")
     record Remove(String member) implements MemberRequest {
         @Override
@@ -74,10 +127,41 @@ public sealed interface MemberRequest extends ChangeRequest {
             return new Entity.Member(member);
         }
 
+        /// Reads nothing without a quorum, since asking would only hang.
         @Override
-        public MemberRemoval draft(ClusterImage image, PlanningContext context) {
-            return MemberRemoval.of(
-                    image, member, context.volumes(), context.commands(image), context.ceph());
+        public List<Need<?>> needs(ClusterImage image) {
+            var needs = new ArrayList<Need<?>>();
+            if (Quorum.of(image).holds()) {
+                needs.add(new CephRemovalCheck(member));
+                needs.add(new VolumeListing.All());
+                needs.addAll(ReplicaReadiness.of(image.instancesOn(member).stream()));
+            }
+            return needs;
+        }
+
+        @Override
+        public Footprint touches(PlanFacts facts) {
+            return Footprint.of(Right.ADMINISTER, subject()).removing(member);
+        }
+
+        @Override
+        public PlannedChange draft(PlanFacts facts) {
+            var image = ReplicaReadiness.inform(facts);
+            var volumes = facts.find(new VolumeListing.All()).orElse(Optional.empty());
+            var ceph =
+                    facts.find(new CephRemovalCheck(member)).orElseGet(CephRemovalPlan.None::new);
+            return HostServicePlan.removal(
+                    RemovalPlan.of(image, member, volumes, facts.commands(), ceph), image, member);
+        }
+
+        /// Returns the removal as if the member had no custom volumes, for the preview of a drag.
+        public RemovalPlan preview(PlanFacts facts) {
+            return RemovalPlan.of(
+                    facts.image(),
+                    member,
+                    Optional.of(Map.of()),
+                    facts.commands(),
+                    new CephRemovalPlan.None());
         }
 
         @Override
@@ -101,8 +185,8 @@ public sealed interface MemberRequest extends ChangeRequest {
         }
 
         @Override
-        public MemberEdit draft(ClusterImage image, PlanningContext context) {
-            return MemberEdit.of(image, changes, context.commands(image));
+        public MemberEdit draft(PlanFacts facts) {
+            return MemberEdit.of(facts.image(), changes, facts.commands());
         }
     }
 
@@ -119,8 +203,8 @@ public sealed interface MemberRequest extends ChangeRequest {
         }
 
         @Override
-        public MemberEdit draft(ClusterImage image, PlanningContext context) {
-            return MemberEdit.toDomain(image, members, domain, context.commands(image));
+        public MemberEdit draft(PlanFacts facts) {
+            return MemberEdit.toDomain(facts.image(), members, domain, facts.commands());
         }
     }
 
@@ -139,8 +223,8 @@ public sealed interface MemberRequest extends ChangeRequest {
         }
 
         @Override
-        public MemberEdit draft(ClusterImage image, PlanningContext context) {
-            return MemberEdit.toGroup(image, members, group, left, context.commands(image));
+        public MemberEdit draft(PlanFacts facts) {
+            return MemberEdit.toGroup(facts.image(), members, group, left, facts.commands());
         }
     }
 }

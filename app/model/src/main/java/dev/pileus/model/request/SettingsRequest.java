@@ -1,6 +1,11 @@
 package dev.pileus.model.request;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import dev.pileus.model.change.Footprint;
+import dev.pileus.model.change.Need;
+import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanRequest;
+import dev.pileus.model.change.Right;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.settings.ServerKeys;
@@ -11,7 +16,7 @@ import java.util.List;
 /// Sets or unsets server keys, cluster-wide or of single members. A key that no longer has the
 /// value that the request names as its old one is not overwritten.
 @JsonTypeName("settings")
-public record SettingsRequest(List<SettingChange> changes) implements ChangeRequest {
+public record SettingsRequest(List<SettingChange> changes) implements PlanRequest {
 
     /// The subject shared by all settings requests, so that only one runs at a time.
     public static final Entity SUBJECT = new Entity.Cluster("config");
@@ -40,12 +45,23 @@ public record SettingsRequest(List<SettingChange> changes) implements ChangeRequ
     }
 
     @Override
-    public boolean needsAdministrator() {
-        return true;
+    public List<Need<?>> needs(ClusterImage image) {
+        return List.of();
     }
 
     @Override
-    public SettingsPlan draft(ClusterImage image, PlanningContext context) {
-        return SettingsPlan.of(image, changes, context.commands(image));
+    public Footprint touches(PlanFacts facts) {
+        return Footprint.of(Right.ADMINISTER, SUBJECT)
+                .on(changes.stream().map(SettingChange::member).toList());
+    }
+
+    @Override
+    public SettingsPlan draft(PlanFacts facts) {
+        return SettingsPlan.of(facts.image(), changes, facts.commands());
+    }
+
+    @Override
+    public boolean plansRemainder() {
+        return false;
     }
 }

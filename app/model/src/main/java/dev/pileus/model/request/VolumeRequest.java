@@ -1,34 +1,73 @@
 package dev.pileus.model.request;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import dev.pileus.model.change.Footprint;
 import dev.pileus.model.change.MissingSubject;
+import dev.pileus.model.change.Need;
+import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.Right;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.definitions.VolumeBatch;
 import dev.pileus.model.definitions.VolumeChange;
 import dev.pileus.model.definitions.VolumeChange.Kind;
+import dev.pileus.model.definitions.VolumeListing;
+import dev.pileus.model.instances.LaterSnapshots;
+import dev.pileus.model.instances.RollbackPlan;
+import dev.pileus.model.instances.SnapshotTime;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A change of custom volumes. The planning context must have the volumes that exist already.
-public sealed interface VolumeRequest extends ChangeRequest {
+/// A change of custom volumes.
+public sealed interface VolumeRequest extends PlanRequest {
+    @Override
+    Entity subject();
+
+    @Override
+    default List<Need<?>> needs(ClusterImage image) {
+        return VolumeListing.of(subject());
+    }
+
+    @Override
+    default boolean plansRemainder() {
+        return false;
+    }
+
+    /// Returns the right that an operation needs on its volume. Attaching and detaching need
+    /// [Right#EDIT] on the instance instead.
+    static Right right(Kind operation) {
+        return switch (operation) {
+            case CREATE, COPY -> Right.CREATE;
+            case ATTACH, DETACH -> Right.NONE;
+            case RESIZE, REVERT, MOVE -> Right.EDIT;
+            case SNAPSHOT, FORGET -> Right.SNAPSHOTS;
+            case DELETE -> Right.DELETE;
+        };
+    }
+
     /// Creates an empty volume.
     ///
     /// @param size empty for the default of the pool
     @JsonTypeName("volume.create")
     record Create(Entity.Volume subject, String size, String contentType) implements VolumeRequest {
         @Override
-        public VolumeChange draft(ClusterImage image, PlanningContext context) {
+        public List<Need<?>> needs(ClusterImage image) {
+            return List.of();
+        }
+
+        @Override
+        public Footprint touches(PlanFacts facts) {
+            return Footprint.of(Right.CREATE, subject).on(subject.location());
+        }
+
+        @Override
+        public VolumeChange draft(PlanFacts facts) {
             var volume = VolumeChange.fresh(subject.project(), subject.name(), size, contentType);
             return new VolumeChange(
-                    Kind.CREATE,
-                    subject.pool(),
-                    volume,
-                    subject.location(),
-                    "",
-                    context.commands(image));
+                    Kind.CREATE, subject.pool(), volume, subject.location(), "", facts.commands());
         }
     }
 
@@ -39,14 +78,15 @@ public sealed interface VolumeRequest extends ChangeRequest {
     record Attach(Entity.Volume subject, InstanceKey instance, String path)
             implements VolumeRequest {
         @Override
-        public PlannedChange draft(ClusterImage image, PlanningContext context) {
+        public Footprint touches(PlanFacts facts) {
+            return Footprint.of(
+                    Right.EDIT, new Entity.Instance(instance.project(), instance.name()));
+        }
+
+        @Override
+        public PlannedChange draft(PlanFacts facts) {
             return change(
-                    Kind.ATTACH,
-                    subject,
-                    instance.project() + "/" + instance.name(),
-                    path,
-                    image,
-                    context);
+                    Kind.ATTACH, subject, instance.project() + "/" + instance.name(), path, facts);
         }
     }
 
@@ -54,14 +94,15 @@ public sealed interface VolumeRequest extends ChangeRequest {
     @JsonTypeName("volume.detach")
     record Detach(Entity.Volume subject, InstanceKey instance) implements VolumeRequest {
         @Override
-        public PlannedChange draft(ClusterImage image, PlanningContext context) {
+        public Footprint touches(PlanFacts facts) {
+            return Footprint.of(
+                    Right.EDIT, new Entity.Instance(instance.project(), instance.name()));
+        }
+
+        @Override
+        public PlannedChange draft(PlanFacts facts) {
             return change(
-                    Kind.DETACH,
-                    subject,
-                    instance.project() + "/" + instance.name(),
-                    "",
-                    image,
-                    context);
+                    Kind.DETACH, subject, instance.project() + "/" + instance.name(), "", facts);
         }
     }
 
@@ -69,8 +110,13 @@ public sealed interface VolumeRequest extends ChangeRequest {
     @JsonTypeName("volume.resize")
     record Resize(Entity.Volume subject, String size) implements VolumeRequest {
         @Override
-        public PlannedChange draft(ClusterImage image, PlanningContext context) {
-            return change(Kind.RESIZE, subject, size, "", image, context);
+        public Footprint touches(PlanFacts facts) {
+            return Footprint.of(Right.EDIT, subject).on(subject.location());
+        }
+
+        @Override
+        public PlannedChange draft(PlanFacts facts) {
+            return change(Kind.RESIZE, subject, size, "", facts);
         }
     }
 
@@ -78,8 +124,13 @@ public sealed interface VolumeRequest extends ChangeRequest {
     @JsonTypeName("volume.snapshot")
     record Snapshot(Entity.Volume subject, String snapshot) implements VolumeRequest {
         @Override
-        public PlannedChange draft(ClusterImage image, PlanningContext context) {
-            return change(Kind.SNAPSHOT, subject, snapshot, "", image, context);
+        public Footprint touches(PlanFacts facts) {
+            return Footprint.of(Right.SNAPSHOTS, subject).on(subject.location());
+        }
+
+        @Override
+        public PlannedChange draft(PlanFacts facts) {
+            return change(Kind.SNAPSHOT, subject, snapshot, "", facts);
         }
     }
 
@@ -87,8 +138,24 @@ public sealed interface VolumeRequest extends ChangeRequest {
     @JsonTypeName("volume.revert")
     record Revert(Entity.Volume subject, String snapshot) implements VolumeRequest {
         @Override
-        public PlannedChange draft(ClusterImage image, PlanningContext context) {
-            return change(Kind.REVERT, subject, snapshot, "", image, context);
+        public List<Need<?>> needs(ClusterImage image) {
+            var needs = new ArrayList<>(VolumeListing.of(subject));
+            LaterSnapshots.of(subject, snapshot, image).ifPresent(needs::add);
+            needs.add(SnapshotTime.of(subject, snapshot));
+            return needs;
+        }
+
+        @Override
+        public Footprint touches(PlanFacts facts) {
+            return Footprint.of(Right.EDIT, subject).on(subject.location());
+        }
+
+        @Override
+        public PlannedChange draft(PlanFacts facts) {
+            var plan = change(Kind.REVERT, subject, snapshot, "", facts);
+            return LaterSnapshots.of(subject, snapshot, facts.image())
+                    .map(need -> RollbackPlan.of(need, plan, facts))
+                    .orElse(plan);
         }
     }
 
@@ -96,8 +163,18 @@ public sealed interface VolumeRequest extends ChangeRequest {
     @JsonTypeName("volume.delete-snapshot")
     record DeleteSnapshot(Entity.Volume subject, String snapshot) implements VolumeRequest {
         @Override
-        public PlannedChange draft(ClusterImage image, PlanningContext context) {
-            return change(Kind.FORGET, subject, snapshot, "", image, context);
+        public List<Need<?>> needs(ClusterImage image) {
+            return List.of(new VolumeListing(subject.pool()), SnapshotTime.of(subject, snapshot));
+        }
+
+        @Override
+        public Footprint touches(PlanFacts facts) {
+            return Footprint.of(Right.SNAPSHOTS, subject);
+        }
+
+        @Override
+        public PlannedChange draft(PlanFacts facts) {
+            return change(Kind.FORGET, subject, snapshot, "", facts);
         }
     }
 
@@ -108,8 +185,13 @@ public sealed interface VolumeRequest extends ChangeRequest {
     record Copy(Entity.Volume subject, String pool, String name, String member)
             implements VolumeRequest {
         @Override
-        public PlannedChange draft(ClusterImage image, PlanningContext context) {
-            return change(Kind.COPY, subject, member, pool + "/" + name, image, context);
+        public Footprint touches(PlanFacts facts) {
+            return Footprint.of(Right.CREATE, subject).on(subject.location(), member);
+        }
+
+        @Override
+        public PlannedChange draft(PlanFacts facts) {
+            return change(Kind.COPY, subject, member, pool + "/" + name, facts);
         }
     }
 
@@ -117,8 +199,13 @@ public sealed interface VolumeRequest extends ChangeRequest {
     @JsonTypeName("volume.move")
     record Move(Entity.Volume subject, String member) implements VolumeRequest {
         @Override
-        public PlannedChange draft(ClusterImage image, PlanningContext context) {
-            return change(Kind.MOVE, subject, member, "", image, context);
+        public Footprint touches(PlanFacts facts) {
+            return Footprint.of(Right.EDIT, subject).on(subject.location(), member);
+        }
+
+        @Override
+        public PlannedChange draft(PlanFacts facts) {
+            return change(Kind.MOVE, subject, member, "", facts);
         }
     }
 
@@ -126,8 +213,13 @@ public sealed interface VolumeRequest extends ChangeRequest {
     @JsonTypeName("volume.delete")
     record Delete(Entity.Volume subject) implements VolumeRequest {
         @Override
-        public PlannedChange draft(ClusterImage image, PlanningContext context) {
-            return change(Kind.DELETE, subject, "", "", image, context);
+        public Footprint touches(PlanFacts facts) {
+            return Footprint.of(Right.DELETE, subject);
+        }
+
+        @Override
+        public PlannedChange draft(PlanFacts facts) {
+            return change(Kind.DELETE, subject, "", "", facts);
         }
     }
 
@@ -152,10 +244,19 @@ public sealed interface VolumeRequest extends ChangeRequest {
         }
 
         @Override
-        public PlannedChange draft(ClusterImage image, PlanningContext context) {
+        public Footprint touches(PlanFacts facts) {
+            var access = Footprint.of(right(kind), subject());
+            return kind == Kind.DELETE
+                    ? access
+                    : access.onMembersOf(subject(), facts.image())
+                            .on(kind == Kind.MOVE ? target : "");
+        }
+
+        @Override
+        public PlannedChange draft(PlanFacts facts) {
             var changes = new ArrayList<VolumeChange>();
             for (var volume : volumes) {
-                var plan = change(kind, volume, target, "", image, context);
+                var plan = change(kind, volume, target, "", facts);
                 if (!(plan instanceof VolumeChange change)) {
                     return plan;
                 }
@@ -168,21 +269,11 @@ public sealed interface VolumeRequest extends ChangeRequest {
     }
 
     private static PlannedChange change(
-            Kind kind,
-            Entity.Volume subject,
-            String target,
-            String path,
-            ClusterImage image,
-            PlanningContext context) {
-        return context.volume(subject)
+            Kind kind, Entity.Volume subject, String target, String path, PlanFacts facts) {
+        return VolumeListing.find(subject, facts)
                 .<PlannedChange>map(volume ->
                         new VolumeChange(
-                                kind,
-                                subject.pool(),
-                                volume,
-                                target,
-                                path,
-                                context.commands(image)))
+                                kind, subject.pool(), volume, target, path, facts.commands()))
                 .orElseGet(() -> new MissingSubject(subject.name()));
     }
 }

@@ -1,6 +1,11 @@
 package dev.pileus.model.request;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import dev.pileus.model.change.Footprint;
+import dev.pileus.model.change.Need;
+import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanRequest;
+import dev.pileus.model.change.Right;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.definitions.warnings.WarningChange;
@@ -10,7 +15,7 @@ import java.util.List;
 ///
 /// @param uuids at least one
 @JsonTypeName("warning")
-public record WarningRequest(WarningChange.Kind kind, List<String> uuids) implements ChangeRequest {
+public record WarningRequest(WarningChange.Kind kind, List<String> uuids) implements PlanRequest {
     /// Creates the request for at least one warning.
     ///
     /// @throws IllegalArgumentException if no warning is named
@@ -27,12 +32,22 @@ public record WarningRequest(WarningChange.Kind kind, List<String> uuids) implem
     }
 
     @Override
-    public boolean needsAdministrator() {
-        return true;
+    public List<Need<?>> needs(ClusterImage image) {
+        return List.of();
     }
 
     @Override
-    public WarningChange draft(ClusterImage image, PlanningContext context) {
-        return WarningChange.of(kind, uuids, image, context.commands(image));
+    public Footprint touches(PlanFacts facts) {
+        return Footprint.of(Right.ADMINISTER, subject());
+    }
+
+    @Override
+    public WarningChange draft(PlanFacts facts) {
+        return WarningChange.of(kind, uuids, facts.image(), facts.commands());
+    }
+
+    @Override
+    public boolean plansRemainder() {
+        return false;
     }
 }

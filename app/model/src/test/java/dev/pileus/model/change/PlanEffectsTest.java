@@ -12,12 +12,10 @@ import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.instances.PowerChange.Power;
 import dev.pileus.model.members.Briefings;
-import dev.pileus.model.request.ArchiveRequest;
-import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.DefinitionChange;
+import dev.pileus.model.request.ExportRequest;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.MemberRequest;
-import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -107,7 +105,7 @@ class PlanEffectsTest {
                         List.of("m1:/dev/sdb"),
                         List.of());
         var export =
-                new ArchiveRequest.Export(
+                new ExportRequest(
                         new Entity.Instance("default", "web"), Path.of("web.tar"), true, true);
 
         assertThat(effects(new DefinitionChange.Define(pool)))
@@ -152,8 +150,8 @@ class PlanEffectsTest {
         assertThat(briefing.headline()).isEqualTo(Phrase.of("effect.undeclared"));
     }
 
-    private List<String> effects(ChangeRequest request) {
+    private List<String> effects(PlanRequest request) {
         var image = scene.image();
-        return Briefings.effects(request.plan(image, PlanningContext.of("")), image);
+        return Briefings.effects(Planner.plan(request, PlanFacts.of(image, "")), image);
     }
 }

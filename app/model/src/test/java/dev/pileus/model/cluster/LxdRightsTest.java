@@ -3,18 +3,18 @@ package dev.pileus.model.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanRequest;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.change.Right;
 import dev.pileus.model.cluster.live.FreshImage;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.networks.ForwardKind;
 import dev.pileus.model.networks.acl.NetworkAcl;
-import dev.pileus.model.request.ClusterRequest;
 import dev.pileus.model.request.DefinitionChange;
 import dev.pileus.model.request.ImageChange;
 import dev.pileus.model.request.InstanceRequest;
-import dev.pileus.model.request.Plannable;
-import dev.pileus.model.request.PlanningContext;
-import dev.pileus.model.request.Requests;
+import dev.pileus.model.request.RevokeTokenRequest;
 import dev.pileus.model.request.VolumeRequest;
 import dev.pileus.model.resources.ResourceKinds;
 import dev.pileus.model.text.Language;
@@ -157,19 +157,18 @@ class LxdRightsTest {
                         ON_BLUE + "image_manager",
                         "can_create_image_aliases in the project blue"),
                 arguments(
-                        Requests.plannable(Requests.deletion(new NetworkAcl.Id("blue", "acl"))),
+                        DefinitionChange.deletion(new NetworkAcl.Id("blue", "acl")),
                         ON_BLUE + "can_delete_network_acls",
                         ON_BLUE + "network_manager",
                         "can_delete on acl"),
                 arguments(
-                        Requests.plannable(
-                                Requests.deletion(
-                                        new ForwardKind.Id("blue", "br0", "192.0.2.1", ""))),
+                        DefinitionChange.deletion(
+                                new ForwardKind.Id("blue", "br0", "192.0.2.1", "")),
                         ON_BLUE + "can_edit_networks",
                         ON_BLUE + "can_delete_networks",
                         "can_edit on br0"),
                 arguments(
-                        Requests.plannable(Requests.deletion(new Entity.Project("blue"))),
+                        DefinitionChange.deletion(new Entity.Project("blue")),
                         ON_BLUE + "can_delete",
                         ON_BLUE + "operator",
                         "can_delete on blue"),
@@ -179,7 +178,7 @@ class LxdRightsTest {
                         ON_SERVER + "can_edit",
                         "can_create_projects on the server"),
                 arguments(
-                        new ClusterRequest.RevokeToken("m4"),
+                        new RevokeTokenRequest("m4"),
                         ON_SERVER + "admin",
                         ON_SERVER + "viewer",
                         "can_edit on the server"));
@@ -188,7 +187,7 @@ class LxdRightsTest {
     @ParameterizedTest
     @MethodSource("requests")
     void aPlanNamesTheMissingEntitlement(
-            Plannable request, String enough, String tooLittle, String missing) throws Exception {
+            PlanRequest request, String enough, String tooLittle, String missing) throws Exception {
         assertThat(obstacles(request, granting(enough)))
                 .noneMatch(text -> text.contains("identity") || text.contains("certificate"));
         assertThat(obstacles(request, granting(tooLittle)))
@@ -240,9 +239,9 @@ class LxdRightsTest {
                 .contains(new Doubt.Restricted());
     }
 
-    private static List<String> obstacles(Plannable request, ClusterImage image) {
+    private static List<String> obstacles(PlanRequest request, ClusterImage image) {
         var english = new Messages(Language.ENGLISH, Clock.systemUTC());
-        return request.plan(image, PlanningContext.of("")).obstacles().stream()
+        return Planner.plan(request, PlanFacts.of(image, "")).obstacles().stream()
                 .map(one -> english.text(one.headline()))
                 .toList();
     }

@@ -2,6 +2,8 @@ package dev.pileus.model.forecast;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.Reachability;
 import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.forecast.maintenance.Forecaster;
@@ -13,7 +15,6 @@ import dev.pileus.model.forecast.status.VerdictRow;
 import dev.pileus.model.forecast.status.WhatIf;
 import dev.pileus.model.hosts.services.HostStatements;
 import dev.pileus.model.request.MemberRequest;
-import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.rolling.RunMarker;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
@@ -109,8 +110,9 @@ class HostServiceTest {
     @Test
     void anEvacuationDoesNotSuggestThatAForeignCephCanSpareTheHost() {
         var plan =
-                new MemberRequest.Evacuate("m4", EvacuationMode.AUTOMATIC)
-                        .plan(scene.pool("p", "ceph").image(), PlanningContext.of(""));
+                Planner.plan(
+                        new MemberRequest.Evacuate("m4", EvacuationMode.AUTOMATIC),
+                        PlanFacts.of(scene.pool("p", "ceph").image(), ""));
         assertThat(plan.cautions())
                 .extracting(Remark::headline)
                 .contains(Phrase.of("services.plan.keepOn", "m4"));

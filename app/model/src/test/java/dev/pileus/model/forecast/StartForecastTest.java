@@ -3,6 +3,7 @@ package dev.pileus.model.forecast;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Instance;
+import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Observations;
@@ -22,7 +23,6 @@ import dev.pileus.model.forecast.start.StartForecast;
 import dev.pileus.model.forecast.start.StartRisk;
 import dev.pileus.model.instances.move.InstanceMove;
 import dev.pileus.model.request.MemberRequest;
-import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -114,7 +114,6 @@ class StartForecastTest {
     @Test
     void aMissingVolumeIsADangerInEveryView() {
         var image = scene.pool("p", "dir").add(withVolume("required=true")).image();
-        var context = PlanningContext.of("");
         var danger =
                 new Remark(
                         Tone.DANGER,
@@ -127,7 +126,7 @@ class StartForecastTest {
         assertThat(impacts(image)).containsExactly(UserImpact.STOPPED_BY_FAILURE);
         assertThat(
                         new MemberRequest.Evacuate("m1", EvacuationMode.AUTOMATIC)
-                                .draft(image, context)
+                                .draft(PlanFacts.of(image, ""))
                                 .cautions())
                 .containsExactly(danger);
         assertThat(

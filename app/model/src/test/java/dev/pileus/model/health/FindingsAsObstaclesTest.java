@@ -6,6 +6,9 @@ import dev.pileus.api.Certificate;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Network;
 import dev.pileus.model.balance.moves.BalanceRequest;
+import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanRequest;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Observations;
@@ -17,12 +20,8 @@ import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.forecast.maintenance.SafeToReboot;
 import dev.pileus.model.instances.PowerChange.Power;
-import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.MemberRequest;
-import dev.pileus.model.request.Plannable;
-import dev.pileus.model.request.PlanningContext;
-import dev.pileus.model.request.Requests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,12 +43,12 @@ class FindingsAsObstaclesTest {
                     .on("m1")
                     .device("root", "type=disk", "path=/", "pool=default")
                     .device("eth0", "type=nic", "network=lan");
-    private static final ChangeRequest MOVE = new InstanceRequest.Move(List.of(DB), "m2");
-    private static final ChangeRequest EVACUATE =
+    private static final PlanRequest MOVE = new InstanceRequest.Move(List.of(DB), "m2");
+    private static final PlanRequest EVACUATE =
             new MemberRequest.Evacuate("m1", EvacuationMode.AUTOMATIC);
-    private static final ChangeRequest STOP_ALL =
+    private static final PlanRequest STOP_ALL =
             new MemberRequest.Evacuate("m1", EvacuationMode.STOP);
-    private static final ChangeRequest RESTORE =
+    private static final PlanRequest RESTORE =
             new MemberRequest.Restore("m1", RestoreMode.EVERYTHING, "");
 
     private final List<Record> observed = new ArrayList<>();
@@ -96,8 +95,7 @@ class FindingsAsObstaclesTest {
 
         assertThat(finding("BACKUP_PINS")).isEqualTo("note db");
         assertThat(obstacles(MOVE)).contains("keep db from moving", "delete them");
-        assertThat(obstacles(Requests.plannable(new BalanceRequest(List.of(move)))))
-                .contains("keep db from moving");
+        assertThat(obstacles(new BalanceRequest(List.of(move)))).contains("keep db from moving");
         assertThat(obstacles(EVACUATE)).contains("db could not return to m1");
         assertThat(verdict()).isEqualTo(SafeToReboot.Answer.NO);
         assertThat(List.of(STOP_ALL, power(Power.RESTART), new MemberRequest.Remove("m1")))
@@ -204,7 +202,7 @@ class FindingsAsObstaclesTest {
         observed.add(new Availability(Map.of(item, Availability.State.UNAVAILABLE)));
     }
 
-    private ChangeRequest power(Power power) {
+    private PlanRequest power(Power power) {
         return InstanceRequest.ChangePower.of(power, image().instances(), false);
     }
 
@@ -217,8 +215,8 @@ class FindingsAsObstaclesTest {
                 HealthChecks.assess(image(), HealthSurvey.NONE, HealthScene.NOW), code);
     }
 
-    private String obstacles(Plannable request) {
-        return request.plan(image(), PlanningContext.of("")).obstacles().stream()
+    private String obstacles(PlanRequest request) {
+        return Planner.plan(request, PlanFacts.of(image(), "")).obstacles().stream()
                 .map(obstacle -> HealthScene.said(obstacle.sentences()))
                 .collect(Collectors.joining(" "));
     }

@@ -8,7 +8,7 @@ import dev.pileus.model.cluster.state.JoinTimes;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.members.tokens.JoinPlacement;
-import dev.pileus.model.request.ClusterRequest;
+import dev.pileus.model.request.RevokeTokenRequest;
 import dev.pileus.model.text.Phrase;
 import java.time.Instant;
 import java.util.List;
@@ -56,7 +56,7 @@ class StalledJoinTest {
         assertThat(stalled.severity()).isEqualTo(Severity.WARNING);
         assertThat(stalled.headline()).isEqualTo(Phrase.of("health.leftover.stalled", "m5", BEGAN));
         assertThat(stalled.remedy().step())
-                .isEqualTo(new Remedy.Step.Propose(new ClusterRequest.RevokeToken("m5")));
+                .isEqualTo(new Remedy.Step.Propose(new RevokeTokenRequest("m5")));
     }
 
     @Test

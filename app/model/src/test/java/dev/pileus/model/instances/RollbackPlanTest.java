@@ -15,17 +15,14 @@ import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.definitions.VolumeChange;
+import dev.pileus.model.definitions.VolumeListing;
 import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.instances.copies.CopyRequest;
 import dev.pileus.model.members.Briefings;
 import dev.pileus.model.members.maintenance.Script;
-import dev.pileus.model.request.ChangeRequest;
-import dev.pileus.model.request.Contexts;
 import dev.pileus.model.request.InstanceRequest;
-import dev.pileus.model.request.PlanningContext;
-import dev.pileus.model.request.Requests;
 import dev.pileus.model.request.VolumeRequest;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +38,7 @@ class RollbackPlanTest {
     private static final String SNAPSHOTS = "/1.0/instances/web/snapshots";
     private static final Guest WEB =
             Guest.running("web").on("m1").device("root", "type=disk", "path=/", "pool=fast");
-    private static final ChangeRequest REVERT = revert("s1");
+    private static final PlanRequest REVERT = revert("s1");
 
     private final Script server = Script.start();
     private ClusterImage image = image(Software.INCUS_NEWEST, "zfs");
@@ -80,9 +77,9 @@ class RollbackPlanTest {
         pool("zfs", "", "");
 
         assertThat(plan(revert("s3")).obstacles()).isEmpty();
-        assertThat(Requests.of(REVERT).needs(image(Software.INCUS_NEWEST, "btrfs")))
+        assertThat(REVERT.needs(image(Software.INCUS_NEWEST, "btrfs")))
                 .noneMatch(LaterSnapshots.class::isInstance);
-        assertThat(Requests.of(REVERT).needs(image(Software.PILEUS, "zfs")))
+        assertThat(REVERT.needs(image(Software.PILEUS, "zfs")))
                 .noneMatch(LaterSnapshots.class::isInstance);
     }
 
@@ -108,7 +105,7 @@ class RollbackPlanTest {
 
         pool("zfs", "", "");
         assertThat(remedy(plan(request)))
-                .isEqualTo(Requests.of(new VolumeRequest.Copy(data, "fast", "data-s1", "m1")));
+                .isEqualTo(new VolumeRequest.Copy(data, "fast", "data-s1", "m1"));
 
         pool("zfs", "true", "");
         assertThat(Briefings.effects(plan(request), image))
@@ -129,7 +126,7 @@ class RollbackPlanTest {
     void aPlanThatHasReadNothingDeletesNoSnapshot() {
         pool("zfs", "true", "");
 
-        assertThat(sendsRestore(REVERT.plan(image, PlanningContext.of("")))).isFalse();
+        assertThat(sendsRestore(Planner.plan(REVERT, PlanFacts.of(image, "")))).isFalse();
     }
 
     private boolean sendsRestore(PlannedChange plan) {
@@ -151,14 +148,20 @@ class RollbackPlanTest {
                 .request();
     }
 
-    private PlannedChange plan(ChangeRequest request) {
-        var need = LaterSnapshots.of(request, image).orElseThrow();
-        assertThat(Requests.of(request).needs(image)).contains(need);
+    private PlannedChange plan(PlanRequest request) {
+        var need =
+                request.needs(image).stream()
+                        .filter(LaterSnapshots.class::isInstance)
+                        .map(LaterSnapshots.class::cast)
+                        .findFirst()
+                        .orElseThrow();
+
         var data = VolumeChange.fresh("default", "data", "", "filesystem").on("m1");
         try (var client = server.client()) {
-            var facts = Contexts.listed(image, "fast", List.of(data)).with(need, need.read(client));
-            // The command line and plan files pass the facts through the released context.
-            return request.plan(image, Contexts.of(facts));
+            var facts =
+                    VolumeListing.facts(image, "fast", List.of(data)).with(need, need.read(client));
+
+            return Planner.plan(request, facts);
         }
     }
 
@@ -181,7 +184,7 @@ class RollbackPlanTest {
         return Map.of("name", name, "created_at", "2026-01-01T00:00:0" + second + "Z");
     }
 
-    private static ChangeRequest revert(String snapshot) {
+    private static PlanRequest revert(String snapshot) {
         return new InstanceRequest.Revert(new InstanceKey("default", "web"), snapshot);
     }
 

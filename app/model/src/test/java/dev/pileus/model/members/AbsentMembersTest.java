@@ -2,13 +2,14 @@ package dev.pileus.model.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanRequest;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
-import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.DefinitionChange;
-import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.List;
@@ -16,9 +17,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class AbsentMembersTest {
-    private static final ChangeRequest DELETE =
+    private static final PlanRequest DELETE =
             new DefinitionChange.Delete(List.of(new Entity.Network("default", "br0")));
-    private static final ChangeRequest DEFINE =
+    private static final PlanRequest DEFINE =
             new DefinitionChange.Define(
                     new DefinitionRequest(
                             DefinitionRequest.Kind.POOL,
@@ -38,8 +39,8 @@ class AbsentMembersTest {
                 .status("Evacuated", "m3");
     }
 
-    private static List<String> obstacles(ChangeRequest request, Scene scene) {
-        return request.plan(scene.image(), PlanningContext.of("")).obstacles().stream()
+    private static List<String> obstacles(PlanRequest request, Scene scene) {
+        return Planner.plan(request, PlanFacts.of(scene.image(), "")).obstacles().stream()
                 .map(Remark::headline)
                 .map(text -> ((Phrase.Keyed) text).key())
                 .toList();

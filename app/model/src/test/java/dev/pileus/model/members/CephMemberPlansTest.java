@@ -7,11 +7,13 @@ import dev.pileus.api.MemberUpdate;
 import dev.pileus.client.ServerClient;
 import dev.pileus.cloud.Notice;
 import dev.pileus.model.change.Consent;
+import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
+import dev.pileus.model.definitions.VolumeListing;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.FailureImpact;
 import dev.pileus.model.forecast.FakeCeph;
@@ -22,7 +24,6 @@ import dev.pileus.model.forecast.status.FailureTexts;
 import dev.pileus.model.forecast.status.RebootWords;
 import dev.pileus.model.members.maintenance.Script;
 import dev.pileus.model.request.MemberRequest;
-import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -31,6 +32,7 @@ import dev.pileus.model.text.Tone;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -41,7 +43,6 @@ class CephMemberPlansTest {
     private static final String MEMBER = "/1.0/cluster/members/m2";
     private static final String LAUNCHED =
             "[{\"project\":\"default\",\"name\":\"late\",\"location\":\"m2\"}]";
-    private static final PlanningContext CONTEXT = PlanningContext.of("").withVolumes(Map.of());
 
     private final FakeCeph ceph = new FakeCeph("m1", "m2", "m3", "m4");
     private final Scene scene = ceph.mark(Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3", "m4"));
@@ -66,7 +67,12 @@ class CephMemberPlansTest {
 
     private MemberRemoval removal() {
         var answer = CephRemovalPlan.ask(client, ceph, scene.image(), "m2");
-        return new MemberRequest.Remove("m2").draft(scene.image(), CONTEXT.withCeph(answer));
+        return MemberRemoval.of(
+                scene.image(),
+                "m2",
+                Optional.of(Map.of()),
+                PlanFacts.of(scene.image(), "").commands(),
+                answer);
     }
 
     private static String texts(List<Remark> remarks) {
@@ -222,7 +228,14 @@ class CephMemberPlansTest {
         ceph.answers = false;
 
         assertThat(texts(removal().obstacles())).contains("Ceph could not be asked");
-        assertThat(run(new MemberRequest.Remove("m2").draft(scene.image(), CONTEXT)))
+        assertThat(
+                        run(
+                                new MemberRequest.Remove("m2")
+                                        .draft(
+                                                PlanFacts.of(scene.image(), "")
+                                                        .with(
+                                                                new VolumeListing.All(),
+                                                                Optional.of(Map.of())))))
                 .contains("Ceph has not been asked");
         assertThat(writes()).isEmpty();
     }
@@ -235,7 +248,7 @@ class CephMemberPlansTest {
                         List.of("m2"),
                         old -> new MemberUpdate(old.roles(), "", "", Map.of(), old.groups()));
 
-        assertThat(run(new MemberRequest.Edit(changes).draft(scene.image(), CONTEXT)))
+        assertThat(run(new MemberRequest.Edit(changes).draft(PlanFacts.of(scene.image(), ""))))
                 .startsWith("user.pileus.ceph of m2 cannot be changed here.");
         assertThat(writes()).isEmpty();
     }
@@ -262,7 +275,7 @@ class CephMemberPlansTest {
     void saysBeforeAnEvacuationThatCephWasNotAsked() {
         var plan =
                 new MemberRequest.Evacuate("m4", EvacuationMode.AUTOMATIC)
-                        .draft(scene.image(), CONTEXT);
+                        .draft(PlanFacts.of(scene.image(), ""));
 
         assertThat(texts(plan.sheet(ENGLISH).verdicts())).contains("Ceph was not asked");
     }

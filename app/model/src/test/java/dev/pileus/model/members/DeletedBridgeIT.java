@@ -3,6 +3,8 @@ package dev.pileus.model.members;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Peers;
 import dev.pileus.model.cluster.live.FreshImage;
@@ -11,7 +13,6 @@ import dev.pileus.model.health.HealthChecks;
 import dev.pileus.model.health.HealthSurvey;
 import dev.pileus.model.instances.PowerChange.Power;
 import dev.pileus.model.request.InstanceRequest;
-import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.testkit.ClusterOptions;
@@ -98,7 +99,7 @@ class DeletedBridgeIT {
     private static List<String> restart(RealCluster cluster) throws InterruptedException {
         var image = read(cluster);
         var request = InstanceRequest.ChangePower.of(Power.RESTART, image.instances(), false);
-        return Briefings.effects(request.plan(image, PlanningContext.of("")), image);
+        return Briefings.effects(Planner.plan(request, PlanFacts.of(image, "")), image);
     }
 
     private static List<String> findings(RealCluster cluster) throws InterruptedException {

@@ -3,10 +3,10 @@ package dev.pileus.model.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.MemberUpdate;
+import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.request.MemberRequest;
-import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -40,7 +40,7 @@ class RoleEffectTest {
                                         old.description(),
                                         old.config(),
                                         old.groups()));
-        var edit = new MemberRequest.Edit(changes).draft(scene.image(), PlanningContext.of(""));
+        var edit = new MemberRequest.Edit(changes).draft(PlanFacts.of(scene.image(), ""));
         var undo = edit.followUp().orElseThrow().change();
         assertThat(changes.getFirst().isMadeIn(scene.image())).isFalse();
 

@@ -2,7 +2,7 @@ package dev.pileus.model.planfile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.planfile.PlanFile.Consequence;
+import dev.pileus.model.planfile.SavedPlan.Consequence;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -5,20 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.change.Briefing;
 import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanRequest;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.members.Briefings;
-import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.MemberRequest;
-import dev.pileus.model.request.Requests;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class MicroCloudRemovalTest {
 
-    private static final ChangeRequest REMOVE = new MemberRequest.Remove("m3");
+    private static final PlanRequest REMOVE = new MemberRequest.Remove("m3");
 
     private final Scene scene = Scene.of(Software.LXD_6_9, "m1", "m2", "m3");
 
@@ -39,12 +39,12 @@ class MicroCloudRemovalTest {
         var application =
                 new PlanApplication(saved, new AppliedPlans(folder, SamplePlans.CLOCK), false);
 
-        assertThat(application.plan(image, SamplePlans.CONTEXT, ENGLISH).obstacles()).isEmpty();
+        assertThat(application.plan(PlanFacts.of(image, ""), ENGLISH).obstacles()).isEmpty();
     }
 
     private void assertNames(String command) {
         var image = scene.image();
-        var plan = (StepPlan) Requests.reviewed(REMOVE, PlanFacts.of(image, ""));
+        var plan = (StepPlan) Planner.plan(REMOVE, PlanFacts.of(image, ""));
 
         assertThat(Briefings.of(plan, image).lines())
                 .filteredOn(Briefing.Line::isWarning)

@@ -1,7 +1,6 @@
 package dev.pileus.model.planfile;
 
 import static dev.pileus.model.planfile.SamplePlans.CLOCK;
-import static dev.pileus.model.planfile.SamplePlans.CONTEXT;
 import static dev.pileus.model.planfile.SamplePlans.ENGLISH;
 import static dev.pileus.model.planfile.SamplePlans.EVACUATE;
 import static dev.pileus.model.planfile.SamplePlans.JAPANESE;
@@ -13,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
+import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.InstanceKey;
@@ -23,7 +23,6 @@ import dev.pileus.model.forecast.Software;
 import dev.pileus.model.instances.PowerChange;
 import dev.pileus.model.request.ConfigChange;
 import dev.pileus.model.request.InstanceRequest;
-import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.resources.edits.ConfigSave;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,19 +51,18 @@ class PlanApplicationTest {
         var scene = scene().pool("default", "ceph");
         var file = saved(POOL_EDIT, image(scene));
         assertThat(objections(file, image(scene))).isEmpty();
-        assertThat(application(file).plan(image(scene), CONTEXT, ENGLISH).cautions()).isNotEmpty();
+        assertThat(application(file).plan(PlanFacts.of(image(scene), ""), ENGLISH).cautions())
+                .isNotEmpty();
         assertThat(objections(file, image(scene.running("m3", "new")))).contains("+ now: new");
     }
 
     @Test
-    void keepsThePlainWriteForProgramsAndEarlierFiles() throws PlanFileException {
+    void keepsThePlainWriteForEarlierFiles() throws PlanFileException {
         var used = image(scene().pool("default", "ceph"));
         var earlier = saved(POOL_EDIT, used.withInstances(List.of()));
-        var plan = application(earlier).plan(used, CONTEXT, ENGLISH);
+        var plan = application(earlier).plan(PlanFacts.of(used, ""), ENGLISH);
         assertThat(plan.obstacles()).isEmpty();
-        assertThat(plan.current())
-                .isInstanceOf(ConfigSave.class)
-                .isEqualTo(POOL_EDIT.plan(used, CONTEXT));
+        assertThat(plan.current()).isInstanceOf(ConfigSave.class).isEqualTo(POOL_EDIT.plainWrite());
     }
 
     @Test
@@ -75,7 +73,7 @@ class PlanApplicationTest {
                         .member("m1", "roles", List.of("database"))
                         .member("m2", "roles", List.of("database-leader", "database"));
 
-        var plan = application(file).plan(image(later), PlanningContext.of("prod"), JAPANESE);
+        var plan = application(file).plan(PlanFacts.of(image(later), "prod"), JAPANESE);
 
         assertThat(plan.obstacles()).isEmpty();
     }
@@ -118,7 +116,7 @@ class PlanApplicationTest {
                         "+ now: tmp · delete");
         assertThat(
                         application(file)
-                                .plan(image(later), CONTEXT, ENGLISH)
+                                .plan(PlanFacts.of(image(later), ""), ENGLISH)
                                 .sheet(ENGLISH)
                                 .approval()
                                 .possible())
@@ -183,7 +181,7 @@ class PlanApplicationTest {
         assertThat(objections(file, image)).contains("already started");
         assertThat(
                         new PlanApplication(file, applied, true)
-                                .plan(image, CONTEXT, ENGLISH)
+                                .plan(PlanFacts.of(image, ""), ENGLISH)
                                 .obstacles())
                 .isEmpty();
     }
@@ -202,12 +200,12 @@ class PlanApplicationTest {
                         .toList());
     }
 
-    private PlanApplication application(PlanFile file) {
+    private PlanApplication application(SavedPlan file) {
         return new PlanApplication(file, new AppliedPlans(folder, CLOCK), false);
     }
 
-    private String objections(PlanFile file, ClusterImage image) {
-        return application(file).plan(image, CONTEXT, ENGLISH).objections().stream()
+    private String objections(SavedPlan file, ClusterImage image) {
+        return application(file).plan(PlanFacts.of(image, ""), ENGLISH).objections().stream()
                 .map(remark -> ENGLISH.text(remark.sentences()))
                 .collect(Collectors.joining("\n"));
     }

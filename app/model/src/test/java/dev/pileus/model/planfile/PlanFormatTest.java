@@ -13,10 +13,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.yaml.YamlReader;
 import dev.pileus.client.remotes.ImageRemote;
-import dev.pileus.model.request.ChangeRequest;
+import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.request.DefinitionChange;
 import dev.pileus.model.request.GroupRequest;
-import dev.pileus.model.request.Requests;
 import dev.pileus.model.request.SettingsRequest;
 import dev.pileus.model.resources.SampleKind;
 import dev.pileus.model.resources.edits.ResourceRequest;
@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class PlanFormatTest {
     @TempDir Path folder;
-    private PlanFile plan;
+    private SavedPlan plan;
     private String text;
 
     @BeforeEach
@@ -62,7 +62,7 @@ class PlanFormatTest {
         PlanFormat.save(plan, file);
 
         assertThat(file).hasFileName("member-evacuate-m2.yaml");
-        assertThat(PlanFormat.load(file)).isEqualTo(plan);
+        assertThat(PlanFormat.open(file)).isEqualTo(plan);
     }
 
     @Test
@@ -71,27 +71,21 @@ class PlanFormatTest {
         var request =
                 new ResourceRequest.Edit(SampleKind.WEB, new ConfigUpdate("new", Map.of()), "e1");
         var saved =
-                SavedPlan.of(
-                        Requests.plannable(request),
-                        image,
-                        SamplePlans.CONTEXT,
-                        plan.cluster(),
-                        SamplePlans.ENGLISH);
+                SavedPlan.of(request, PlanFacts.of(image, ""), plan.cluster(), SamplePlans.ENGLISH);
         var file = folder.resolve(saved.suggestedName());
         PlanFormat.save(saved, file);
 
         assertThat(file).hasFileName("resource-edit-web.yaml").content().contains("pileus_plan: 2");
         assertThat(PlanFormat.open(file)).isEqualTo(saved);
-        assertThat(refusal(() -> PlanFormat.load(file))).contains("format 2;");
+
         var application =
                 new PlanApplication(saved, new AppliedPlans(folder, SamplePlans.CLOCK), false);
-        assertThat(application.plan(image, SamplePlans.CONTEXT, SamplePlans.ENGLISH).obstacles())
+        assertThat(application.plan(PlanFacts.of(image, ""), SamplePlans.ENGLISH).obstacles())
                 .isEmpty();
         assertThat(
                         application
                                 .plan(
-                                        SampleKind.listed(image, "theirs"),
-                                        SamplePlans.CONTEXT,
+                                        PlanFacts.of(SampleKind.listed(image, "theirs"), ""),
                                         SamplePlans.ENGLISH)
                                 .objections())
                 .hasSize(1);
@@ -99,11 +93,11 @@ class PlanFormatTest {
 
     @Test
     void readsAFileOfTheFirstRelease() throws Exception {
-        var first = PlanFormat.load(Path.of("src/test/resources/planfile/version-1.yaml"));
+        var first = PlanFormat.open(Path.of("src/test/resources/planfile/version-1.yaml"));
 
         assertThat(first.request()).isEqualTo(EVACUATE);
         assertThat(first.consequences())
-                .extracting(PlanFile.Consequence::text)
+                .extracting(SavedPlan.Consequence::text)
                 .contains("web · migrate · m3 · restarts");
     }
 
@@ -164,7 +158,7 @@ class PlanFormatTest {
                 "mode: automatic | mode: stop | was edited",
                 "web · migrate | web · stay | was edited",
                 "name: prod | name: test | was edited",
-                "pileus_plan: 1 | pileus_plan: 2 | newer Pileus (format 2;",
+                "pileus_plan: 1 | pileus_plan: 3 | newer Pileus (format 3;",
                 "pileus_plan: 1 | pileus_plan: [1] | is not a plan file",
             })
     void refusesAnEditedFile(String before, String after, String reason) {
@@ -177,6 +171,7 @@ class PlanFormatTest {
             delimiter = '|',
             value = {
                 "member.evacuate: | member.explode: | “member.explode”",
+                "pileus_plan: 1 | pileus_plan: 2 | “member.evacuate”",
                 "mode: automatic | speed: fast | “speed”",
                 "mode: automatic | mode: warp | “warp”",
                 "member: m2 | member: [m2] | does not hold a valid request",
@@ -195,8 +190,8 @@ class PlanFormatTest {
         assertThat(refusal(() -> load("- a\n- b\n".getBytes(UTF_8))))
                 .contains("is not a plan file");
         assertThat(refusal(() -> load(new byte[5 << 20]))).contains("larger than 4 MiB");
-        assertThat(refusal(() -> PlanFormat.load(folder))).contains("not a regular file");
-        assertThat(refusal(() -> PlanFormat.load(folder.resolve("none")))).contains("no such file");
+        assertThat(refusal(() -> PlanFormat.open(folder))).contains("not a regular file");
+        assertThat(refusal(() -> PlanFormat.open(folder.resolve("none")))).contains("no such file");
         assertThat(refusal(() -> PlanFormat.save(plan, folder.resolve("none/plan.yaml"))))
                 .contains("cannot be written");
     }
@@ -223,18 +218,18 @@ class PlanFormatTest {
                 .contains("cannot run");
     }
 
-    private static ChangeRequest project(String key, String value) {
+    private static PlanRequest project(String key, String value) {
         return new DefinitionChange.CreateProject("shop", "", Map.of(key, value));
     }
 
-    private static void assertSecret(ChangeRequest request, String name) {
+    private static void assertSecret(PlanRequest request, String name) {
         assertThat(refusal(() -> saved(request, image(scene()))))
                 .contains("“" + name + "” holds a secret")
                 .doesNotContain("hunter2");
     }
 
-    private PlanFile load(byte[] content) throws IOException, PlanFileException {
-        return PlanFormat.load(Files.write(folder.resolve("plan.yaml"), content));
+    private SavedPlan load(byte[] content) throws IOException, PlanFileException {
+        return PlanFormat.open(Files.write(folder.resolve("plan.yaml"), content));
     }
 
     private static String refusal(ThrowingCallable attempt) {

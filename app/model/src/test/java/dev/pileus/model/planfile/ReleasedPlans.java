@@ -18,23 +18,26 @@ import dev.pileus.api.yaml.YamlNode;
 import dev.pileus.api.yaml.YamlReader;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.remotes.FoundRemotes;
+import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanRequest;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.ConnectionBook;
 import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.IdentityChoice;
+import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.OwnIdentity;
 import dev.pileus.model.connections.SavedConnection;
+import dev.pileus.model.definitions.ImageImport;
+import dev.pileus.model.definitions.VolumeListing;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.networks.acl.NetworkAcl;
 import dev.pileus.model.networks.acl.NetworkAclKind;
-import dev.pileus.model.request.ArchiveRequest;
-import dev.pileus.model.request.ChangeRequest;
-import dev.pileus.model.request.ClusterRequest;
-import dev.pileus.model.request.Plannable;
-import dev.pileus.model.request.PlanningContext;
-import dev.pileus.model.request.Requests;
+import dev.pileus.model.request.FormationRequest;
+import dev.pileus.model.request.ImageChange;
 import dev.pileus.model.resources.ResourceLists;
 import dev.pileus.testkit.Command;
 import dev.pileus.trust.ClientCertificates;
@@ -55,6 +58,8 @@ final class ReleasedPlans {
 
     /// The folder of the files of [RequestSamples] while a release saves their plans.
     static final String SAMPLE_FOLDER = "/tmp/pileus-released";
+
+    static final String LAB = "https://lab:8443";
 
     private static final JsonNode CLUSTER = Json.mapper().readTree(INPUTS.resolve("cluster.json"));
 
@@ -95,54 +100,67 @@ final class ReleasedPlans {
 
     private static void save(YamlNode sample, Path file) throws IOException, PlanFileException {
         var request = request(sample);
-        var image = image(request);
-        assertThat(request.plan(image, context()).obstacles()).isEmpty();
-        var cluster = PlannedCluster.of("prod", "https://m1:8443", image);
-        PlanFormat.save(
-                SavedPlan.of(request, image, context(), cluster, SamplePlans.ENGLISH), file);
+        var facts = facts(request, LAB);
+        assertThat(Planner.plan(request, facts).obstacles()).isEmpty();
+        var cluster = PlannedCluster.of("prod", "https://m1:8443", facts.image());
+        PlanFormat.save(SavedPlan.of(request, facts, cluster, SamplePlans.ENGLISH), file);
     }
 
-    static Plannable request(YamlNode sample) {
-        try {
-            return (Plannable) RequestMapping.read(sample, ChangeRequest.class);
-        } catch (RequestMapping.UnknownNameException later) {
-            return (Plannable) RequestMapping.read(sample, Requests.View.class);
-        }
+    static PlanRequest request(YamlNode sample) {
+        return (PlanRequest) RequestMapping.read(sample, PlanRequest.class);
     }
 
-    static PlanningContext context() throws IOException {
-        return context("https://lab:8443");
+    /// Returns the facts of a sample request, with the saved connection `lab` at the address.
+    static PlanFacts facts(PlanRequest request, String address) throws IOException {
+        var volumes = all("volumes", StorageVolume.class);
+        var facts =
+                PlanFacts.of(image(request), "")
+                        .with(new VolumeListing("default"), volumes)
+                        .with(
+                                new VolumeListing.All(),
+                                Optional.of(Map.of("default", volumes, "spare", List.of())));
+        return request instanceof ImageChange.Copy copy
+                ? facts.with(
+                        copy,
+                        Optional.of(
+                                new ImageImport.Source.Elsewhere(
+                                        lab(address), copy.name(), connector())))
+                : facts;
     }
 
-    /// Returns a context with one saved connection, `lab`, at the address.
-    static PlanningContext context(String address) throws IOException {
+    static Connector connector() throws IOException {
         var empty = Path.of("target/no-connections");
         var own =
                 new OwnIdentity(
                         empty,
                         new ClientCertificates(SamplePlans.CLOCK, new SecureRandom()),
                         "test");
-        var connector =
-                new Connector(
-                        ConnectionBook.in(empty),
-                        () -> new FoundRemotes(List.of(), List.of()),
-                        own,
-                        SamplePlans.CLOCK);
-        var lab =
-                new SavedConnection(
-                        "lab",
-                        List.of(Endpoint.parse(address)),
-                        Optional.empty(),
-                        new IdentityChoice.Own(),
-                        "");
-        return PlanningContext.of("")
-                .withImageSources(List.of(lab), connector)
-                .withVolumes(
-                        Map.of("default", all("volumes", StorageVolume.class), "spare", List.of()));
+        return new Connector(
+                ConnectionBook.in(empty),
+                () -> new FoundRemotes(List.of(), List.of()),
+                own,
+                SamplePlans.CLOCK);
     }
 
-    static ClusterImage image(Plannable request) {
-        if (request instanceof ChangeRequest && !(request instanceof ArchiveRequest)) {
+    /// Opens a connection to a socket that does not exist.
+    static ClusterConnection unanswered(Path folder) throws IOException {
+        return ((Opening.Opened)
+                        connector().openUnanswered(lab("unix://" + folder.resolve("none"))))
+                .cluster();
+    }
+
+    private static SavedConnection lab(String address) {
+        return new SavedConnection(
+                "lab",
+                List.of(Endpoint.parse(address)),
+                Optional.empty(),
+                new IdentityChoice.Own(),
+                "");
+    }
+
+    static ClusterImage image(PlanRequest request) {
+        var name = RequestMapping.nameOf(request);
+        if (FormatVersions.of(name) == 1 && !name.startsWith("archive.")) {
             return image(request, List.of());
         }
         var extensions =
@@ -162,8 +180,8 @@ final class ReleasedPlans {
         return ResourceLists.add(image(request, extensions), NetworkAclKind.INSTANCE, List.of(acl));
     }
 
-    private static ClusterImage image(Plannable request, List<String> extensions) {
-        if (request instanceof ClusterRequest.Form) {
+    private static ClusterImage image(PlanRequest request, List<String> extensions) {
+        if (request instanceof FormationRequest) {
             return SamplePlans.image(Scene.of(Software.INCUS_NEWEST).standalone());
         }
         var base =

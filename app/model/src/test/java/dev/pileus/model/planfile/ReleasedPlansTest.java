@@ -3,12 +3,9 @@ package dev.pileus.model.planfile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.yaml.YamlReader;
+import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.repair.certificates.ClusterCertificateRequest;
-import dev.pileus.model.request.Contexts;
-import dev.pileus.model.request.PlanningContext;
-import dev.pileus.model.request.Requests;
 import dev.pileus.model.resources.ResourceKinds;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -60,7 +57,7 @@ class ReleasedPlansTest {
             throws IOException, PlanFileException {
         var file = PlanFormat.open(path);
 
-        assertApplies(file, ReleasedPlans.image(file.request()), ReleasedPlans.context(), folder);
+        assertApplies(file, ReleasedPlans.facts(file.request(), ReleasedPlans.LAB), folder);
     }
 
     /// These plans need more facts than a cluster's image, and take them from [RequestSamples].
@@ -76,11 +73,10 @@ class ReleasedPlansTest {
                             Objects.requireNonNull(samples.get(String.valueOf(path.getFileName())));
                     var file = relocated(path, folder, sample);
 
-                    assertThat(Requests.of(file.request())).isEqualTo(sample.request());
-                    var image = sample.facts().image();
-                    var context = Contexts.of(sample.facts());
+                    assertThat(file.request()).isEqualTo(sample.request());
+                    var facts = sample.facts();
                     if (path.endsWith(RESTORE_THROUGH_ANOTHER_MEMBER)) {
-                        assertThat(application(file, image, context, folder).obstacles())
+                        assertThat(application(file, facts, folder).obstacles())
                                 .map(obstacle -> SamplePlans.ENGLISH.text(obstacle.sentences()))
                                 .singleElement(InstanceOfAssertFactories.STRING)
                                 .endsWith(
@@ -88,7 +84,7 @@ class ReleasedPlansTest {
                                                 + SamplePlans.ENGLISH.text(
                                                         "restore.confirm.moved"));
                     } else {
-                        assertApplies(file, image, context, folder);
+                        assertApplies(file, facts, folder);
                     }
                 });
     }
@@ -105,20 +101,17 @@ class ReleasedPlansTest {
                             .replace(
                                     SAVED_CERTIFICATE.substring(0, 12), generated.substring(0, 12));
         }
-        return (SavedPlan)
-                RequestMapping.read(YamlReader.read(text).get("plan"), PlanFormat.Version2.class);
+        return (SavedPlan) RequestMapping.read(YamlReader.read(text).get("plan"), SavedPlan.class);
     }
 
-    private static PlannedChange application(
-            SavedPlan file, ClusterImage image, PlanningContext context, Path folder) {
+    private static PlannedChange application(SavedPlan file, PlanFacts facts, Path folder) {
         return new PlanApplication(file, new AppliedPlans(folder, SamplePlans.CLOCK), false)
-                .plan(image, context, SamplePlans.ENGLISH);
+                .plan(facts, SamplePlans.ENGLISH);
     }
 
     /// A consequence that differs from the saved ones is an obstacle.
-    private static void assertApplies(
-            SavedPlan file, ClusterImage image, PlanningContext context, Path folder) {
-        var plan = application(file, image, context, folder);
+    private static void assertApplies(SavedPlan file, PlanFacts facts, Path folder) {
+        var plan = application(file, facts, folder);
 
         assertThat(plan.obstacles())
                 .map(obstacle -> SamplePlans.ENGLISH.text(obstacle.sentences()))

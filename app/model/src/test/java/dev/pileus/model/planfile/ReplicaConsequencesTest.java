@@ -11,7 +11,6 @@ import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.instances.move.ReplicaReadiness;
 import dev.pileus.model.instances.move.ReplicaReadiness.Boot;
-import dev.pileus.model.request.Contexts;
 import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.text.Messages;
 import java.util.List;
@@ -39,7 +38,7 @@ class ReplicaConsequencesTest {
                 .contains("replicas.unproven");
     }
 
-    private List<PlanFile.Consequence> consequences(Optional<Set<Boot>> passed) {
+    private List<SavedPlan.Consequence> consequences(Optional<Set<Boot>> passed) {
         var image =
                 Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3")
                         .add(Guest.running("db1").with(ApartRules.KEY, "db"))
@@ -48,7 +47,7 @@ class ReplicaConsequencesTest {
         var facts = PlanFacts.of(image, "").with(new ReplicaReadiness(Set.of()), passed);
         return Consequences.of(
                 new MemberRequest.Evacuate("m1", EvacuationMode.AUTOMATIC),
-                Contexts.facts(image, Contexts.of(facts)),
+                facts,
                 Messages.symbolic());
     }
 }

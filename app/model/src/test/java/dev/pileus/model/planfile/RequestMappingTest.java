@@ -5,10 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.api.yaml.YamlReader;
 import dev.pileus.api.yaml.YamlWriter;
 import dev.pileus.model.backup.store.BackupScope;
+import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.definitions.DefinitionRequest;
-import dev.pileus.model.request.ChangeRequest;
-import dev.pileus.model.request.ClusterRequest;
 import dev.pileus.trust.IdentityPem;
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
@@ -31,10 +30,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class RequestMappingTest {
-    /// Leaves out the request that always holds a private key.
+    /// Returns the requests of format 1.
     static Stream<Class<?>> requests() {
-        return RequestMapping.cases(ChangeRequest.class)
-                .filter(type -> type != ClusterRequest.ReplaceCertificate.class);
+        return RequestMapping.cases(PlanRequest.class)
+                .filter(type -> FormatVersions.of(RequestMapping.typeName(type)) == 1);
     }
 
     @ParameterizedTest
@@ -43,13 +42,13 @@ class RequestMappingTest {
         var sample = Map.of(RequestMapping.typeName(type), sample(type));
 
         var request =
-                RequestMapping.read(YamlReader.read(YamlWriter.write(sample)), ChangeRequest.class);
+                RequestMapping.read(YamlReader.read(YamlWriter.write(sample)), PlanRequest.class);
         var written =
                 YamlWriter.write(
-                        Objects.requireNonNull(RequestMapping.write(request, ChangeRequest.class)));
+                        Objects.requireNonNull(RequestMapping.write(request, PlanRequest.class)));
 
         assertThat(request).isInstanceOf(type);
-        assertThat(RequestMapping.read(YamlReader.read(written), ChangeRequest.class))
+        assertThat(RequestMapping.read(YamlReader.read(written), PlanRequest.class))
                 .isEqualTo(request);
     }
 
@@ -76,7 +75,7 @@ class RequestMappingTest {
         assertThat(names)
                 .containsAll(Files.readAllLines(Path.of("src/test/resources/planfile/names.txt")));
         assertThat(
-                        RequestMapping.cases(ChangeRequest.class)
+                        RequestMapping.cases(PlanRequest.class)
                                 .map(type -> RequestMapping.typeName(type)))
                 .doesNotHaveDuplicates();
     }

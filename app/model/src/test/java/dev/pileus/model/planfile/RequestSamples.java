@@ -8,21 +8,14 @@ import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.Sources;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.connections.ConnectionBook;
-import dev.pileus.model.connections.Opening;
 import dev.pileus.model.instances.apart.ApartRequest;
 import dev.pileus.model.instances.forms.TagRequest;
 import dev.pileus.model.join.JoinScene;
 import dev.pileus.model.join.MembershipRequest;
 import dev.pileus.model.repair.certificates.ClusterCertificateRequest;
-import dev.pileus.model.request.ClusterRequest;
-import dev.pileus.model.request.Contexts;
-import dev.pileus.model.request.PlanningContext;
-import dev.pileus.model.request.Requests;
 import dev.pileus.model.settings.certificates.CertificateChange;
 import dev.pileus.model.settings.certificates.CertificateReplacement;
-import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.IdentityFiles;
-import dev.pileus.trust.IdentityPem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,7 +63,7 @@ final class RequestSamples {
     /// Returns the samples, whose files lie in the folder.
     static List<Sample> all(Path folder) throws IOException {
         var all = new ArrayList<>(released(folder));
-        all.add(certificate());
+
         all.add(certificateFiles(folder));
         all.addAll(joins(folder));
         all.add(balance());
@@ -89,7 +82,7 @@ final class RequestSamples {
                 occupied.put(name, Set.of(parts[0].split(" ", -1)));
             }
         }
-        var context = ReleasedPlans.context("unix://" + folder.resolve("no-lab"));
+        var lab = "unix://" + folder.resolve("no-lab");
         var samples = new ArrayList<Sample>();
         for (var file : List.of("requests.yaml", "requests-2.yaml")) {
             var text =
@@ -100,8 +93,8 @@ final class RequestSamples {
                 samples.add(
                         new Sample(
                                 entry.getKey(),
-                                Requests.of(request),
-                                Contexts.facts(ReleasedPlans.image(request), context),
+                                request,
+                                ReleasedPlans.facts(request, lab),
                                 occupied.getOrDefault(entry.getKey(), Set.of()),
                                 true));
             }
@@ -137,18 +130,13 @@ final class RequestSamples {
 
     private static List<Sample> joins(Path folder) throws IOException {
         var image = DataSamples.source();
-        var others =
-                ReleasedPlans.context("unix://" + folder.resolve("none"))
-                        .imageSources()
-                        .orElseThrow();
-        var opened =
-                (Opening.Opened) others.connector().openUnanswered(others.clusters().getFirst());
+
         var sources =
                 new Sources(
-                        opened.cluster(),
+                        ReleasedPlans.unanswered(folder),
                         "",
                         ConnectionBook.in(folder.resolve("console")),
-                        others.connector(),
+                        ReleasedPlans.connector(),
                         SamplePlans.CLOCK);
         var join = new MembershipRequest.Join(JoinScene.target(), "rack-c", List.of("gpu"));
         var replace =
@@ -172,18 +160,5 @@ final class RequestSamples {
         var client = new CertificateChange.Client(SamplePlans.CLOCK, _ -> {}, _ -> {});
         var facts = request.facts(PlanFacts.of(image, ""), next, client, (_, _) -> {});
         return new Sample("certificate", request, facts, Set.of("m1", "m2", "m3"), true);
-    }
-
-    private static Sample certificate() {
-        var image = SamplePlans.image(SamplePlans.scene().certificate("client", "laptop"));
-        var next = CertificateReplacement.generate(image, SamplePlans.CLOCK, new SecureRandom());
-        var before = Fingerprint.parse(image.server().environment().certificateFingerprint());
-        var client = new CertificateChange.Client(SamplePlans.CLOCK, _ -> {}, _ -> {});
-        return new Sample(
-                "cluster-replace-certificate",
-                Requests.of(new ClusterRequest.ReplaceCertificate(before, IdentityPem.of(next))),
-                Contexts.facts(image, PlanningContext.of("").withCertificateClient(client)),
-                Set.of("m1", "m2", "m3"),
-                true);
     }
 }

@@ -22,18 +22,11 @@ import dev.pileus.model.cluster.IdentityView;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.state.RunProgress.Stage;
-import dev.pileus.model.connections.ClusterConnection;
-import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.forecast.MarkedImages;
 import dev.pileus.model.members.Briefings;
 import dev.pileus.model.planfile.RequestHarms.Harm;
 import dev.pileus.model.planfile.RequestSamples.Sample;
-import dev.pileus.model.request.ChangeRequest;
-import dev.pileus.model.request.ClusterRequest;
-import dev.pileus.model.request.Contexts;
-import dev.pileus.model.request.Plannable;
-import dev.pileus.model.request.Requests;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Tone;
@@ -67,22 +60,15 @@ class RequestWalkTest {
 
     @Test
     void everyRequestIsRegisteredAndHasASample() throws Exception {
-        var kinds =
-                Stream.of(ChangeRequest.class, PlanRequest.class)
-                        .flatMap(RequestMapping::cases)
-                        .map(Class::getName)
-                        .toList();
+        var kinds = RequestMapping.cases(PlanRequest.class).map(Class::getName).toList();
         var written =
                 classes().stream()
-                        .filter(one ->
-                                PlanRequest.class.isAssignableFrom(one)
-                                        || Plannable.class.isAssignableFrom(one))
+                        .filter(PlanRequest.class::isAssignableFrom)
                         .filter(one -> !one.isInterface() && one != Sequel.class)
-                        .map(Class::getName)
-                        .filter(name -> !name.startsWith(Requests.class.getName() + "$"));
+                        .map(Class::getName);
 
         assertThat(written).containsExactlyInAnyOrderElementsOf(kinds);
-        assertThat(samples).map(one -> kind(one.request()).getName()).containsAll(kinds);
+        assertThat(samples).map(sample -> sample.request().getClass().getName()).containsAll(kinds);
     }
 
     @TestFactory
@@ -167,7 +153,7 @@ class RequestWalkTest {
     @TestFactory
     Stream<DynamicTest> aReadOnlyConnectionRefuses() {
         return forEach(sample -> {
-            try (var connection = unanswered()) {
+            try (var connection = ReleasedPlans.unanswered(folder)) {
                 connection.mark(new ConnectionMark(ConnectionMark.Purpose.TEST, true));
                 var plan = plan(sample);
 
@@ -183,20 +169,16 @@ class RequestWalkTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> survivesAPlanFileUnlessItHoldsAPrivateKey() {
+    Stream<DynamicTest> survivesAPlanFile() {
         return forEach(sample -> {
-            if (kind(sample.request()) == ClusterRequest.ReplaceCertificate.class) {
-                assertThatThrownBy(() -> saved(sample)).isInstanceOf(PlanFileException.class);
-                return;
-            }
             var file = folder.resolve(sample.name() + ".yaml");
             PlanFormat.save(saved(sample), file);
             var opened = PlanFormat.open(file);
             var plan =
                     new PlanApplication(opened, new AppliedPlans(folder, SamplePlans.CLOCK), false)
-                            .plan(sample.facts().image(), Contexts.of(sample.facts()), ENGLISH);
+                            .plan(sample.facts(), ENGLISH);
 
-            assertThat(Requests.of(opened.request())).isEqualTo(sample.request());
+            assertThat(opened.request()).isEqualTo(sample.request());
             assertThat(plan.obstacles()).isEmpty();
         });
     }
@@ -206,7 +188,7 @@ class RequestWalkTest {
     @TestFactory
     Stream<DynamicTest> aFailedRunReachesTheHistory() {
         return forEach(sample -> {
-            try (var connection = unanswered()) {
+            try (var connection = ReleasedPlans.unanswered(folder)) {
                 var events = new ArrayList<String>();
                 connection.workEvents().subscribe(event -> events.add(event.action()));
                 var plan = plan(sample);
@@ -253,11 +235,6 @@ class RequestWalkTest {
         return DynamicTest.stream(samples.stream(), Sample::name, check);
     }
 
-    private static Class<?> kind(PlanRequest request) {
-        var released = Requests.plannable(request);
-        return released instanceof ChangeRequest ? released.getClass() : request.getClass();
-    }
-
     private static PlannedChange plan(Sample sample) {
         var plan = Planner.plan(sample.request(), sample.facts());
         assertThat(plan.obstacles()).map(one -> ENGLISH.text(one.sentences())).isEmpty();
@@ -267,9 +244,8 @@ class RequestWalkTest {
     static SavedPlan saved(Sample sample) throws PlanFileException {
         var image = sample.facts().image();
         return SavedPlan.of(
-                Requests.plannable(sample.request()),
-                image,
-                Contexts.of(sample.facts()),
+                sample.request(),
+                sample.facts(),
                 PlannedCluster.of("prod", "https://m1:8443", image),
                 ENGLISH);
     }
@@ -292,15 +268,5 @@ class RequestWalkTest {
 
     private static boolean isRefused(PlanRequest request, Sample sample, ClusterImage image) {
         return Planner.plan(request, sample.facts().at(image)) instanceof RefusedPlan;
-    }
-
-    /// Opens a connection to a socket that does not exist.
-    private static ClusterConnection unanswered() throws IOException {
-        var sources =
-                ReleasedPlans.context("unix://" + folder.resolve("none"))
-                        .imageSources()
-                        .orElseThrow();
-        return ((Opening.Opened) sources.connector().openUnanswered(sources.clusters().getFirst()))
-                .cluster();
     }
 }

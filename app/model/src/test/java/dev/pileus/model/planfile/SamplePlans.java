@@ -2,13 +2,13 @@ package dev.pileus.model.planfile;
 
 import dev.pileus.api.Json;
 import dev.pileus.api.Server;
+import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
-import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.MemberRequest;
-import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import java.time.Clock;
@@ -21,9 +21,7 @@ public final class SamplePlans {
     static final Clock CLOCK = Clock.fixed(Instant.parse("2026-11-20T15:42:10Z"), ZoneOffset.UTC);
     static final Messages ENGLISH = new Messages(Language.ENGLISH, CLOCK);
     static final Messages JAPANESE = new Messages(Language.JAPANESE, CLOCK);
-    static final PlanningContext CONTEXT = PlanningContext.of("");
-    static final ChangeRequest EVACUATE =
-            new MemberRequest.Evacuate("m2", EvacuationMode.AUTOMATIC);
+    static final PlanRequest EVACUATE = new MemberRequest.Evacuate("m2", EvacuationMode.AUTOMATIC);
 
     private SamplePlans() {}
 
@@ -57,11 +55,10 @@ public final class SamplePlans {
                 image.pending());
     }
 
-    static PlanFile saved(ChangeRequest request, ClusterImage image) throws PlanFileException {
-        return PlanFile.of(
+    static SavedPlan saved(PlanRequest request, ClusterImage image) throws PlanFileException {
+        return SavedPlan.of(
                 request,
-                image,
-                CONTEXT,
+                PlanFacts.of(image, ""),
                 PlannedCluster.of("prod", "https://m1:8443", image),
                 ENGLISH);
     }

@@ -3,13 +3,12 @@ package dev.pileus.model.planfile;
 import static dev.pileus.model.settings.placement.ScriptedScene.script;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
-import dev.pileus.model.planfile.PlanFile.Consequence;
-import dev.pileus.model.request.Contexts;
+import dev.pileus.model.planfile.SavedPlan.Consequence;
 import dev.pileus.model.request.MemberRequest;
-import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.settings.placement.ScriptedScene;
 import dev.pileus.model.settings.placement.ScriptletExample;
 import java.util.List;
@@ -42,7 +41,7 @@ class ScriptedConsequencesTest {
         var scene = Scene.of(Software.INCUS_NEWEST, members).running("m1", "a");
         return Consequences.of(
                 new MemberRequest.Evacuate("m1", EvacuationMode.AUTOMATIC),
-                Contexts.facts(ScriptedScene.image(scene, scriptlet), PlanningContext.of("")),
+                PlanFacts.of(ScriptedScene.image(scene, scriptlet), ""),
                 ScriptedScene.ENGLISH);
     }
 }

@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.StorageVolume;
 import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.definitions.VolumeListing;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
-import dev.pileus.model.planfile.PlanFile.Consequence;
-import dev.pileus.model.request.Contexts;
-import dev.pileus.model.request.PlanningContext;
+import dev.pileus.model.planfile.SavedPlan.Consequence;
 import dev.pileus.model.request.VolumeRequest;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
@@ -43,9 +42,8 @@ class VolumeConsequencesTest {
                         Instant.parse(created));
         return Consequences.of(
                 new VolumeRequest.Delete(new Entity.Volume("fast", "default", "data", "m1")),
-                Contexts.facts(
-                        Scene.of(Software.INCUS_NEWEST, "m1").image(),
-                        PlanningContext.of("").withVolumes(Map.of("fast", List.of(volume)))),
+                VolumeListing.facts(
+                        Scene.of(Software.INCUS_NEWEST, "m1").image(), "fast", List.of(volume)),
                 ENGLISH);
     }
 }

@@ -60,11 +60,10 @@ class AclAttachmentTest extends AclFixture {
     void followsANicThroughItsProfile() {
         var plan =
                 plan(
-                        Requests.of(
-                                new ConfigChange.OfProfile(
-                                        new Entity.Profile("default", "lan"),
-                                        new ProfileUpdate("", Map.of(), Map.of("eth0", CLOSED_NIC)),
-                                        "")));
+                        new ConfigChange.OfProfile(
+                                new Entity.Profile("default", "lan"),
+                                new ProfileUpdate("", Map.of(), Map.of("eth0", CLOSED_NIC)),
+                                ""));
         assertThat(cautions(plan))
                 .isEqualTo("1 instance will be cut off from all traffic on eth0. cache");
     }
@@ -93,11 +92,10 @@ class AclAttachmentTest extends AclFixture {
         assertThat(
                         cautions(
                                 plan(
-                                        Requests.of(
-                                                new ConfigChange.OfInstance(
-                                                        new Entity.Instance("default", "cache"),
-                                                        update,
-                                                        "")))))
+                                        new ConfigChange.OfInstance(
+                                                new Entity.Instance("default", "cache"),
+                                                update,
+                                                ""))))
                 .contains("will be cut off");
     }
 
@@ -183,10 +181,9 @@ class AclAttachmentTest extends AclFixture {
     private PlannedChange instance(String name, Map<String, String> nic) {
         var present = image().instance(new InstanceKey("default", name)).orElseThrow();
         return plan(
-                Requests.of(
-                        new ConfigChange.OfInstance(
-                                new Entity.Instance("default", name),
-                                present.writable().withDevices(Map.of("eth0", nic)),
-                                "")));
+                new ConfigChange.OfInstance(
+                        new Entity.Instance("default", name),
+                        present.writable().withDevices(Map.of("eth0", nic)),
+                        ""));
     }
 }

@@ -104,11 +104,8 @@ abstract class AclFixture {
                         image().definitions().network("default", name).orElseThrow().config());
         config.putAll(keys);
         return plan(
-                Requests.of(
-                        new ConfigChange.OfNetwork(
-                                new Entity.Network("default", name),
-                                new ConfigUpdate("", config),
-                                "")));
+                new ConfigChange.OfNetwork(
+                        new Entity.Network("default", name), new ConfigUpdate("", config), ""));
     }
 
     PlannedChange plan(PlanRequest request) {

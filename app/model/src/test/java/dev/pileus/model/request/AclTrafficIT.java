@@ -128,7 +128,7 @@ class AclTrafficIT {
                 WEB,
                 DB);
         check(rules("allow protocol=icmp4", "allow destination=192.0.2.0/24"), true, true, WEB, DB);
-        console.run(saved(Requests.of(BRIDGE.detach(ACL.name(), console.client))));
+        console.run(saved(BRIDGE.detach(ACL.name(), console.client)));
         check(rules("allow-stateless", ""), false, false, WEB);
         check(rules("allow source=@external; drop source=@internal", ""), true, false, WEB);
         checkDefaultActions();
@@ -147,7 +147,7 @@ class AclTrafficIT {
     private void checkDeletion() throws Exception {
         var deletion = new ResourceRequest.Delete(List.of(ACL));
         assertThat(Planner.plan(deletion, PlanFacts.of(current(), "")).obstacles()).isNotEmpty();
-        console.run(saved(Requests.of(OVN.detach(ACL.name(), console.client))));
+        console.run(saved(OVN.detach(ACL.name(), console.client)));
         var before = client("network acl show guard");
         var deleted = console.run(saved(deletion));
         assertThat(client("network acl list -f csv")).isBlank();
@@ -208,7 +208,7 @@ class AclTrafficIT {
     }
 
     private PlanRequest attach(AclTarget target) {
-        return Requests.of(target.attach(ACL.name(), console.client));
+        return target.attach(ACL.name(), console.client);
     }
 
     private static PlanRequest rules(String ingress, String egress) {
@@ -229,13 +229,11 @@ class AclTrafficIT {
 
     private PlannedChange saved(PlanRequest request) throws PlanFileException {
         var image = current();
-        var context = PlanningContext.of("");
         var file = folder.resolve("plan.yaml");
         PlanFormat.save(
                 SavedPlan.of(
-                        Requests.plannable(request),
-                        image,
-                        context,
+                        request,
+                        PlanFacts.of(image, ""),
                         new PlannedCluster("test", "", cluster.fingerprint(), List.of("m1")),
                         PlanCase.ENGLISH),
                 file);
@@ -243,7 +241,7 @@ class AclTrafficIT {
                         PlanFormat.open(file),
                         new AppliedPlans(folder, InstantSource.system()),
                         true)
-                .plan(image, context, PlanCase.ENGLISH);
+                .plan(PlanFacts.of(image, ""), PlanCase.ENGLISH);
     }
 
     /// Waits until the console has read the latest change.

@@ -11,14 +11,17 @@ import dev.pileus.model.archives.BackupArchive;
 import dev.pileus.model.archives.ImportPlan;
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.Outcome;
+import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Peers;
 import dev.pileus.model.cluster.state.StoredBackups;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
+import dev.pileus.model.definitions.VolumeListing;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.instances.schedules.SnapshotSettings;
 import dev.pileus.model.text.Phrase;
@@ -86,7 +89,7 @@ class ArchiveRequestIT {
             try (var console = new LiveRequests(Peers.overHttps(real, "m1"))) {
                 var reverted = console.run(new InstanceRequest.Revert(old, "s"));
                 console.run(
-                        new ArchiveRequest.ImportInstance(
+                        new ImportRequest.OfInstance(
                                 new Entity.Instance("default", "older"), file, "", ""));
 
                 assertThat(LiveRequests.said(reverted.remarks()))
@@ -226,8 +229,8 @@ class ArchiveRequestIT {
     }
 
     private static void schedule(LiveRequests console, Map<String, String> changes) {
-        var known = PlanningContext.of("").withVolumes(Map.of("default", volumes(console)));
-        console.run(new ScheduleRequest(DATA, changes).plan(console.image(), known));
+        var known = VolumeListing.facts(console.image(), "default", volumes(console));
+        console.run(Planner.plan(new ScheduleRequest(DATA, changes), known));
     }
 
     private static List<StorageVolume> volumes(LiveRequests console) {
@@ -236,7 +239,7 @@ class ArchiveRequestIT {
 
     private Path exports(LiveRequests console, RealCluster cluster) throws IOException {
         var file = folder.resolve("web.tar.gz");
-        var export = new ArchiveRequest.Export(WEB, file, true, false);
+        var export = new ExportRequest(WEB, file, true, false);
         // while the server packs, and during the download
         for (int bytes : List.of(0, 1)) {
             var stopped = attempt(console, export, () -> hasFileOfAtLeast(bytes), () -> {});
@@ -257,14 +260,14 @@ class ArchiveRequestIT {
         assertThat(LiveRequests.said(overtaken.remarks())).contains("was left as it is");
         assertThat(file).hasContent("mine");
 
-        console.run(new ArchiveRequest.Export(WEB, file, true, true));
+        console.run(new ExportRequest(WEB, file, true, true));
         assertThat(folder.toFile().list()).containsExactly("web.tar.gz");
         assertThat(BackupArchive.peek(file, false))
                 .isEqualTo(new BackupArchive("web", "container"));
         fillsTheDisk(console);
         try (var share = OpenShare.mount()) {
             var open = share.folder().resolve("web.tar");
-            assertThat(refusal(console, new ArchiveRequest.Export(WEB, open, false, false)))
+            assertThat(refusal(console, new ExportRequest(WEB, open, false, false)))
                     .contains("Other users could read");
             assertThat(share.folder()).isEmptyDirectory();
         }
@@ -292,8 +295,7 @@ class ArchiveRequestIT {
             assertThat(
                             refusal(
                                     console,
-                                    new ArchiveRequest.Export(
-                                            WEB, small.resolve("web.tar"), false, false)))
+                                    new ExportRequest(WEB, small.resolve("web.tar"), false, false)))
                     .contains("There is not enough space");
             assertThat(small).isEmptyDirectory();
         } finally {
@@ -308,10 +310,10 @@ class ArchiveRequestIT {
                 write(
                         folder.resolve("cut.tar.gz"),
                         Arrays.copyOf(Files.readAllBytes(archive), 1 << 20));
-        assertThat(refusal(console, new ArchiveRequest.ImportInstance(twin, cut, "", "")))
+        assertThat(refusal(console, new ImportRequest.OfInstance(twin, cut, "", "")))
                 .contains("is cut off");
 
-        var request = new ArchiveRequest.ImportInstance(twin, archive, "default", "m2");
+        var request = new ImportRequest.OfInstance(twin, archive, "default", "m2");
         var reports = new AtomicInteger();
         // the check of the file reports at most 101 times
         var stopped =
@@ -327,7 +329,7 @@ class ArchiveRequestIT {
         try (var local = new LiveRequests(Peers.overSocket(cluster, "m1"))) {
             local.awaitImage(image -> ImportPlan.members(image).contains("m2"));
             local.run(
-                    new ArchiveRequest.ImportInstance(
+                    new ImportRequest.OfInstance(
                             new Entity.Instance("shop", "web"), archive, "", "m2"));
         }
         assertThat(console.client.instances().get("shop", "web").value().location())
@@ -336,13 +338,13 @@ class ArchiveRequestIT {
 
     private void volumes(LiveRequests console, Path ofInstance) {
         var file = folder.resolve("data.tar");
-        console.run(new ArchiveRequest.Export(DATA, file, true, false));
-        assertThat(refusal(console, new ArchiveRequest.ImportVolume(DATA, file)))
+        console.run(new ExportRequest(DATA, file, true, false));
+        assertThat(refusal(console, new ImportRequest.OfVolume(DATA, file)))
                 .contains("already in use");
         var copy = new Entity.Volume("default", "default", "copy", "m2");
-        assertThat(refusal(console, new ArchiveRequest.ImportVolume(copy, ofInstance)))
+        assertThat(refusal(console, new ImportRequest.OfVolume(copy, ofInstance)))
                 .contains("holds an instance");
-        console.run(new ArchiveRequest.ImportVolume(copy, file));
+        console.run(new ImportRequest.OfVolume(copy, file));
         assertThat(volumes(console))
                 .map(one -> one.name() + " " + one.location() + " " + one.config().get("user.note"))
                 .containsExactlyInAnyOrder("data m2 kept", "copy m2 kept");
@@ -356,7 +358,7 @@ class ArchiveRequestIT {
         }
     }
 
-    private static String refusal(LiveRequests console, ChangeRequest request) {
+    private static String refusal(LiveRequests console, PlanRequest request) {
         var outcome = console.attempt(console.plan(request));
         assertThat(outcome.isDone()).isFalse();
         return LiveRequests.said(outcome.remarks());
@@ -364,10 +366,7 @@ class ArchiveRequestIT {
 
     /// @param reported is called at each report of progress
     private static Outcome attempt(
-            LiveRequests console,
-            ChangeRequest request,
-            BooleanSupplier stopped,
-            Runnable reported) {
+            LiveRequests console, PlanRequest request, BooleanSupplier stopped, Runnable reported) {
         var plan = console.plan(request);
         var progress =
                 new PlannedChange.Progress() {

@@ -19,18 +19,18 @@ class ArchiveRequestTest {
 
     static Stream<PlanCase> plans() {
         return Stream.of(
-                planning(new ArchiveRequest.Export(WEB, FILE, true, true), IMAGE)
+                planning(new ExportRequest(WEB, FILE, true, true), IMAGE)
                         .steps("web | Export with snapshots | /backups/a.tar.xz")
                         .commands("incus export web /backups/a.tar.xz --compression xz")
                         .acknowledgement("Replace the file /backups/a.tar.xz")
                         .destructive()
                         .result("Exported web to /backups/a.tar.xz."),
-                planning(new ArchiveRequest.Export(DATA, FILE, false, false), IMAGE)
+                planning(new ExportRequest(DATA, FILE, false, false), IMAGE)
                         .steps("data (shop) | Export without snapshots | /backups/a.tar.xz")
                         .commands(
                                 "incus storage volume export fast data /backups/a.tar.xz --target m2 --volume-only --compression xz --project shop")
                         .result("Exported data (shop) to /backups/a.tar.xz."),
-                planning(new ArchiveRequest.ImportInstance(WEB, FILE, "fast", "m3"), IMAGE)
+                planning(new ImportRequest.OfInstance(WEB, FILE, "fast", "m3"), IMAGE)
                         .steps(
                                 "web | Import | fast · m3",
                                 "web | Move, if it was created elsewhere | m3")
@@ -40,7 +40,7 @@ class ArchiveRequestTest {
                         .obstacles(
                                 "The name “web” is already in use.",
                                 "m3 is not online, and cannot take an import."),
-                planning(new ArchiveRequest.ImportVolume(DATA, FILE), IMAGE)
+                planning(new ImportRequest.OfVolume(DATA, FILE), IMAGE)
                         .steps("data (shop) | Import | fast · m2")
                         .commands(
                                 "incus storage volume import fast /backups/a.tar.xz data --target m2 --project shop")

@@ -83,7 +83,7 @@ class BridgeForwardsIT {
             assertThat(edited.config()).containsEntry("user.team", "shop");
 
             console.run(plan(console, KIND.publish(server, FIRST, PORT)));
-            var deleted = console.run(plan(console, Requests.deletion(SECOND)));
+            var deleted = console.run(plan(console, DefinitionChange.deletion(SECOND)));
             assertThat(KIND.list(server)).map(KIND::subject).containsExactly(FIRST);
             console.undo(deleted);
             assertThat(KIND.read(server, SECOND).value()).isEqualTo(edited);

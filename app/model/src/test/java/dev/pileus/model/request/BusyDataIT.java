@@ -7,8 +7,10 @@ import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.PlanEffects;
 import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.change.Sources;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.InstanceKey;
@@ -20,7 +22,6 @@ import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.OwnIdentity;
 import dev.pileus.model.planfile.AppliedPlans;
 import dev.pileus.model.planfile.PlanApplication;
-import dev.pileus.model.planfile.PlanFiles;
 import dev.pileus.model.planfile.PlannedCluster;
 import dev.pileus.model.planfile.SavedPlan;
 import dev.pileus.testkit.ClusterOptions;
@@ -87,10 +88,10 @@ class BusyDataIT {
 
     private void refusesAnExportOfSeveralMoments(RealCluster cluster, Sources sources)
             throws Exception {
-        var packed = new ArchiveRequest.Export(DB, folder.resolve("db.tar.bz2"), true, false);
+        var packed = new ExportRequest(DB, folder.resolve("db.tar.bz2"), true, false);
         assertThat(LiveRequests.said(plan(sources, packed).obstacles())).contains(".tar.gz");
 
-        var export = new ArchiveRequest.Export(DB, folder.resolve("db.tar"), true, false);
+        var export = new ExportRequest(DB, folder.resolve("db.tar"), true, false);
         cluster.client("config", "set", "db", "user.pileus.backup.max-pause=never");
         assertThat(LiveRequests.said(plan(sources, export).obstacles())).contains("one moment");
         cluster.client("config", "unset", "db", "user.pileus.backup.max-pause");
@@ -102,7 +103,7 @@ class BusyDataIT {
                 new InstanceRequest.DeleteSnapshot(new InstanceKey("default", "db"), "snap0");
         var facts = read(sources, deletion);
         var identity = PlannedCluster.of("prod", sources.connection(), facts.image());
-        var saved = PlanFiles.INSTANCE.save(deletion, facts, identity, PlanCase.ENGLISH);
+        var saved = SavedPlan.of(deletion, facts, identity, PlanCase.ENGLISH);
         assertThat(objections(sources, saved)).isEmpty();
 
         var snapshots = "/1.0/instances/db/snapshots";
@@ -116,15 +117,14 @@ class BusyDataIT {
         var application =
                 new PlanApplication(saved, new AppliedPlans(home, sources.clock()), false);
         var facts = read(sources, saved.request());
-        return LiveRequests.said(
-                PlanFiles.INSTANCE.reopen(application, facts, PlanCase.ENGLISH).obstacles());
+        return LiveRequests.said(application.plan(facts, PlanCase.ENGLISH).obstacles());
     }
 
     private void exportsAnInstance(DataWorkload db, Sources sources) throws Exception {
         var file = folder.resolve("db.tar.gz");
         db.startWriting();
 
-        export(sources, new ArchiveRequest.Export(DB, file, true, false));
+        export(sources, new ExportRequest(DB, file, true, false));
 
         db.awaitWrite();
         assertThat(snapshots(sources)).containsExactly("snap0");
@@ -142,7 +142,7 @@ class BusyDataIT {
         db.exec("busybox", "mount", "--bind", "/mnt/volume/data", "/srv/data");
         db.startWriting();
 
-        export(sources, new ArchiveRequest.Export(DATA, file, false, false));
+        export(sources, new ExportRequest(DATA, file, false, false));
 
         db.awaitWrite();
         db.stopWriting();
@@ -159,9 +159,9 @@ class BusyDataIT {
         assertOneMoment(db);
     }
 
-    private static void export(Sources sources, Plannable request) throws InterruptedException {
+    private static void export(Sources sources, PlanRequest request) throws InterruptedException {
         var facts = read(sources, request);
-        var plan = Requests.reviewed(request, facts);
+        var plan = Planner.plan(request, facts);
         assertThat(PlanEffects.of(plan, facts.image()))
                 .map(Effect::kind)
                 .containsExactly(Effect.Kind.RESTARTS);
@@ -181,17 +181,18 @@ class BusyDataIT {
                 .toList();
     }
 
-    private static PlannedChange plan(Sources sources, Plannable request)
+    private static PlannedChange plan(Sources sources, PlanRequest request)
             throws InterruptedException {
-        return Requests.reviewed(request, read(sources, request));
+        return Planner.plan(request, read(sources, request));
     }
 
-    private static PlanFacts read(Sources sources, Plannable request) throws InterruptedException {
+    private static PlanFacts read(Sources sources, PlanRequest request)
+            throws InterruptedException {
         var api = sources.connection().api();
         var image =
                 FreshImage.read(
                         api, EnumSet.allOf(Part.class), Duration.ofMinutes(1), sources.clock());
-        return Contexts.read(request, sources, image);
+        return Planner.read(request, sources, image);
     }
 
     private Sources connect(RealCluster cluster) throws Exception {

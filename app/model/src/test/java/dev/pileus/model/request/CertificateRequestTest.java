@@ -43,7 +43,7 @@ class CertificateRequestTest {
     private static final Instant NOW = Instant.parse("2026-12-19T12:00:00Z");
     private static final InstantSource TIME = InstantSource.fixed(NOW);
     private static final SecureRandom RANDOM = new SecureRandom();
-    private static final Fingerprint BEFORE = new Fingerprint("ab".repeat(32));
+    private static final Fingerprint BEFORE = new Fingerprint("a".repeat(64));
     private static final ClientIdentity GOOD =
             CertificateReplacement.generate(incus().image(), TIME, RANDOM);
     private static final Instant END = GOOD.certificate().getNotAfter().toInstant();
@@ -72,7 +72,7 @@ class CertificateRequestTest {
     @MethodSource("obstacles")
     void aFailedCheckIsAnObstacle(String key, ClientIdentity next, Scene scene, Instant now)
             throws Exception {
-        var plan = request(next).plan(scene.image(), context(now));
+        var plan = Planner.plan(request(next), facts(next, scene, now));
 
         assertThat(plan.obstacles()).map(Remark::headline).contains(Phrase.of(key));
         PlanCase.assertTranslated(plan);
@@ -96,7 +96,7 @@ class CertificateRequestTest {
 
     @Test
     void needsAReviewAndRespectsTheMark() throws Exception {
-        var plan = request(GOOD).plan(incus().image(), context(NOW));
+        var plan = Planner.plan(request(GOOD), facts(GOOD, incus(), NOW));
 
         assertNotSent(plan, ConnectionMark.NONE, Consent.NONE);
         assertNotSent(
@@ -108,14 +108,8 @@ class CertificateRequestTest {
     }
 
     @Test
-    void needsAClientThatFollowsTheReplacement() {
-        assertThat(request(GOOD).plan(incus().image(), PlanningContext.of("")).obstacles())
-                .isNotEmpty();
-    }
-
-    @Test
     void aRefusalByTheServerRestoresThePin() throws Exception {
-        var plan = request(GOOD).plan(incus().image(), context(NOW));
+        var plan = Planner.plan(request(GOOD), facts(GOOD, incus(), NOW));
         try (var server = Script.start().refuses("/1.0/cluster/certificate", 400, "no");
                 var client = server.client()) {
             var runner = new PlanRunner(client, () -> ConnectionMark.NONE);
@@ -146,19 +140,19 @@ class CertificateRequestTest {
     }
 
     private PlannedChange planWithPins(Scene scene, List<Fingerprint> unpinned) {
-        var request = new ClusterCertificateRequest(GOOD.fingerprint().hex(), Optional.empty());
+        var request = request(GOOD);
         return Planner.plan(
                 request,
                 request.facts(
                         PlanFacts.of(SamplePlans.image(scene), ""),
                         GOOD,
-                        context(NOW).certificateClient().orElseThrow(),
+                        client(NOW),
                         (before, _) -> unpinned.add(before)));
     }
 
     @Test
     void neverPrintsTheKey() {
-        var plan = (StepPlan) request(GOOD).plan(incus().image(), context(NOW));
+        var plan = (StepPlan) Planner.plan(request(GOOD), facts(GOOD, incus(), NOW));
         var line = IdentityPem.of(GOOD).key().lines().toList().get(2);
 
         assertThat(request(GOOD) + " " + plan + " " + plan.steps())
@@ -177,22 +171,24 @@ class CertificateRequestTest {
     }
 
     private PlanCase planning(ClientIdentity next, Instant now) {
-        return PlanCase.planning(request(next), incus().image())
-                .in(context(now))
+        return PlanCase.planning(request(next), SamplePlans.image(incus()))
+                .in(facts(next, incus(), now))
                 .steps(
                         "%s | Replace with %s | Other clients will have to accept the new certificate"
                                 .formatted(BEFORE.shortForm(), next.fingerprint().shortForm()))
                 .result("The cluster certificate is replaced.");
     }
 
-    private static ChangeRequest request(ClientIdentity next) {
-        return new ClusterRequest.ReplaceCertificate(BEFORE, IdentityPem.of(next));
+    private static ClusterCertificateRequest request(ClientIdentity next) {
+        return new ClusterCertificateRequest(next.fingerprint().hex(), Optional.empty());
     }
 
-    private PlanningContext context(Instant now) {
-        return PlanningContext.of("")
-                .withCertificateClient(
-                        new CertificateChange.Client(
-                                InstantSource.fixed(now), expected::add, _ -> {}));
+    private PlanFacts facts(ClientIdentity next, Scene scene, Instant now) {
+        return request(next)
+                .facts(PlanFacts.of(SamplePlans.image(scene), ""), next, client(now), (_, _) -> {});
+    }
+
+    private CertificateChange.Client client(Instant now) {
+        return new CertificateChange.Client(InstantSource.fixed(now), expected::add, _ -> {});
     }
 }

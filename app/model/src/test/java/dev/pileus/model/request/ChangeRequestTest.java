@@ -4,18 +4,24 @@ import static dev.pileus.model.request.SampleImages.incus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.MemberUpdate;
+import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanRequest;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.definitions.warnings.WarningChange;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.Scene;
+import dev.pileus.model.planfile.RequestKinds;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -28,12 +34,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class ChangeRequestTest {
-    private static final PlanningContext CONTEXT = PlanningContext.of("");
     private static final List<InstanceKey> WEB = List.of(new InstanceKey("default", "web"));
     private static final Set<Class<?>> VALUES =
-            Set.of(String.class, Instant.class, Path.class, List.class, Map.class, Optional.class);
+            Set.of(
+                    String.class,
+                    Instant.class,
+                    Duration.class,
+                    Path.class,
+                    List.class,
+                    Map.class,
+                    Optional.class);
 
-    static Stream<ChangeRequest> forAdministrators() {
+    static Stream<PlanRequest> forAdministrators() {
         return Stream.of(
                 new MemberRequest.Evacuate("m2", EvacuationMode.AUTOMATIC),
                 new MemberRequest.Restore("m3", RestoreMode.EVERYTHING, ""),
@@ -43,7 +55,7 @@ class ChangeRequestTest {
                 new GroupRequest.Create("gpu", "", List.of()),
                 new GroupRequest.Delete("gpu"),
                 new WarningRequest(WarningChange.Kind.DELETE, List.of("a1")),
-                new ClusterRequest.RevokeToken("m4"),
+                new RevokeTokenRequest("m4"),
                 new DefinitionChange.Define(
                         DefinitionRequest.begun(DefinitionRequest.Kind.POOL, "", "fast", "dir")),
                 new DefinitionChange.CreateProject("shop", "", Map.of()),
@@ -51,7 +63,7 @@ class ChangeRequestTest {
                 new DefinitionChange.Delete(List.of(new Entity.StoragePool("fast"))));
     }
 
-    static Stream<ChangeRequest> withinAProject() {
+    static Stream<PlanRequest> withinAProject() {
         return Stream.of(
                 new InstanceRequest.Delete(WEB),
                 InstanceRequest.ChangePower.start(WEB),
@@ -69,8 +81,8 @@ class ChangeRequestTest {
 
     @ParameterizedTest
     @MethodSource("forAdministrators")
-    void aRestrictedCertificateIsAnObstacle(ChangeRequest request) {
-        var plan = request.plan(scene().restricted().image(), CONTEXT);
+    void aRestrictedCertificateIsAnObstacle(PlanRequest request) {
+        var plan = Planner.plan(request, PlanFacts.of(scene().restricted().image(), ""));
 
         assertThat(plan.obstacles())
                 .map(Remark::headline)
@@ -78,23 +90,29 @@ class ChangeRequestTest {
         assertThat(plan.sheet(PlanCase.ENGLISH).remarks()).isEqualTo(plan.obstacles());
         assertThat(plan.sheet(PlanCase.ENGLISH).approval().possible()).isFalse();
         PlanCase.assertTranslated(plan);
-        assertThat(request.plan(scene().image(), CONTEXT).obstacles())
+        assertThat(Planner.plan(request, PlanFacts.of(scene().image(), "")).obstacles())
                 .doesNotContainAnyElementsOf(plan.obstacles());
     }
 
     @ParameterizedTest
     @MethodSource("withinAProject")
-    void aRestrictedCertificateMayChangeItsProjects(ChangeRequest request) {
-        assertThat(request.plan(scene().restricted().image(), CONTEXT).obstacles()).isEmpty();
+    void aRestrictedCertificateMayChangeItsProjects(PlanRequest request) {
+        assertThat(
+                        Planner.plan(request, PlanFacts.of(scene().restricted().image(), ""))
+                                .obstacles())
+                .isEmpty();
     }
 
     @Test
     void requestsHoldOnlyValues() {
         var types = new HashSet<Class<?>>();
-        collect(ChangeRequest.class, types);
+        RequestKinds.ALL.forEach(kind -> collect(kind, types));
 
         assertThat(types)
                 .contains(MemberRequest.Evacuate.class, MemberUpdate.class)
+                // These two stand for the subject and the content of any registered kind of
+                // resource.
+                .filteredOn(type -> type != Subject.class && type != Record.class)
                 .filteredOn(type ->
                         !type.isRecord()
                                 && !type.isSealed()

@@ -18,7 +18,7 @@ class ClusterRequestTest {
     static Stream<PlanCase> plans() {
         return Stream.of(
                 planning(
-                                new ClusterRequest.Form(
+                                new FormationRequest(
                                         new NewCluster("m1", "10.0.0.1:8443", "", "", "", "")),
                                 ALONE)
                         .steps(
@@ -27,7 +27,7 @@ class ClusterRequestTest {
                         .result(
                                 "m1 is the first member of a cluster. It takes three members to survive a failure."),
                 planning(
-                                new ClusterRequest.Form(
+                                new FormationRequest(
                                         new NewCluster(
                                                 "m1",
                                                 "10.0.0.1:8443",
@@ -44,12 +44,12 @@ class ClusterRequestTest {
                                 "m1 | become the first member")
                         .result(
                                 "m1 is the first member of a cluster. It takes three members to survive a failure."),
-                planning(new ClusterRequest.RevokeToken("m4"), incus().image())
+                planning(new RevokeTokenRequest("m4"), incus().image())
                         .steps("m4 | Revoke the token")
                         .commands("incus cluster revoke-token m4")
                         .result("The token for m4 is revoked."),
-                planning(new ClusterRequest.RevokeToken("m4"), lxd().image())
-                        .in(PlanningContext.of("eu"))
+                planning(new RevokeTokenRequest("m4"), lxd().image())
+                        .remote("eu")
                         .steps("m4 | Revoke the token")
                         .commands("lxc cluster revoke-token eu:m4")
                         .result("The token for m4 is revoked."));

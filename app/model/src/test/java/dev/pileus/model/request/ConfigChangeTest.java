@@ -8,7 +8,9 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import dev.pileus.api.MemberUpdate;
 import dev.pileus.client.ServerClient;
 import dev.pileus.model.change.Consent;
+import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
@@ -69,7 +71,7 @@ class ConfigChangeTest {
 
         assertRefused(() -> run(change, READ_ONLY, agreed), "plan.readOnly");
         assertRefused(() -> run(change, PRODUCTION, Consent.NONE), "plan.refused.production");
-        assertThat(change.plan(incus().restricted().image(), PlanningContext.of("")).obstacles())
+        assertThat(Planner.plan(change, PlanFacts.of(incus().restricted().image(), "")).obstacles())
                 .hasSize(needsAdministrator ? 1 : 0);
 
         run(change, PRODUCTION, agreed);
@@ -139,7 +141,7 @@ class ConfigChangeTest {
 
     private void run(ConfigChange change, ConnectionMark mark, Consent consent) {
         new PlanRunner(client, () -> mark)
-                .runOrThrow(change.plan(incus().image(), PlanningContext.of("")), consent);
+                .runOrThrow(Planner.plan(change, PlanFacts.of(incus().image(), "")), consent);
     }
 
     private void assertRefused(Runnable save, String key, Object... arguments) {

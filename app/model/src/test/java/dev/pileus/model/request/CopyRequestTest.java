@@ -162,9 +162,8 @@ class CopyRequestTest {
         for (var request : List.of(PUBLISH, TO_POOL, TO_PROJECT, rebuild("debian"), copy("old"))) {
             var saved =
                     SavedPlan.of(
-                            Requests.plannable(request),
-                            image,
-                            PlanningContext.of(""),
+                            request,
+                            PlanFacts.of(image, ""),
                             new PlannedCluster("lab", "", "ab", List.of()),
                             PlanCase.ENGLISH);
             var file = folder.resolve(saved.suggestedName());

@@ -6,6 +6,7 @@ import static dev.pileus.model.request.SampleImages.lxd;
 
 import dev.pileus.api.Project;
 import dev.pileus.api.StoragePool;
+import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.definitions.DefinitionRequest;
@@ -19,7 +20,7 @@ class DefinitionChangeTest {
     private static final Map<String, Map<String, String>> DISK =
             Map.of("m2", Map.of("source", "/dev/sdb"));
 
-    private static ChangeRequest pool(boolean corrects, String... wiped) {
+    private static PlanRequest pool(boolean corrects, String... wiped) {
         return new DefinitionChange.Define(
                 new DefinitionRequest(
                         DefinitionRequest.Kind.POOL,
@@ -33,7 +34,7 @@ class DefinitionChangeTest {
                         List.of(wiped)));
     }
 
-    private static ChangeRequest unreadOnM3() {
+    private static PlanRequest unreadOnM3() {
         return new DefinitionChange.Define(
                 new DefinitionRequest(
                         DefinitionRequest.Kind.POOL,
@@ -48,7 +49,7 @@ class DefinitionChangeTest {
                         List.of("m3")));
     }
 
-    private static ChangeRequest network(String type) {
+    private static PlanRequest network(String type) {
         return new DefinitionChange.Define(
                 new DefinitionRequest(
                         DefinitionRequest.Kind.NETWORK,
@@ -66,7 +67,7 @@ class DefinitionChangeTest {
         return new StoragePool(Map.of(), "", "fast", "zfs", usedBy, status, List.of(members));
     }
 
-    private static ChangeRequest delete(Entity... entities) {
+    private static PlanRequest delete(Entity... entities) {
         return new DefinitionChange.Delete(List.of(entities));
     }
 

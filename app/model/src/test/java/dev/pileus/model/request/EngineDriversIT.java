@@ -6,6 +6,7 @@ import dev.pileus.api.StoragePool;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.model.archives.ImportPlan;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.Entity;
@@ -18,6 +19,7 @@ import dev.pileus.model.definitions.DefinitionSurvey;
 import dev.pileus.model.definitions.MemberDevices;
 import dev.pileus.model.definitions.MemberValue;
 import dev.pileus.model.definitions.VolumeChange;
+import dev.pileus.model.definitions.VolumeListing;
 import dev.pileus.testkit.CephCluster;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.PileusCluster;
@@ -203,9 +205,7 @@ class EngineDriversIT {
         var resize =
                 new VolumeRequest.Resize(
                         new Entity.Volume(pool, "default", "data", volume.location()), "64MiB");
-        console.run(
-                resize.plan(
-                        image, PlanningContext.of("").withVolumes(Map.of(pool, List.of(volume)))));
+        console.run(Planner.plan(resize, VolumeListing.facts(image, pool, List.of(volume))));
         assertThat(console.client.volumes().list("default", pool).getFirst().config())
                 .containsEntry("size", "64MiB");
         console.client.volumes().delete(pool, volume);

@@ -3,7 +3,9 @@ package dev.pileus.model.request;
 import static dev.pileus.model.request.LiveRequests.said;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Peers;
 import dev.pileus.testkit.PileusCluster;
@@ -39,7 +41,6 @@ class FailedMovesIT {
 
     /// Waits until the console sees the instance run with or without its volume, and can move it.
     private static PlannedChange awaitPlan(LiveRequests console, boolean attached) {
-        var context = PlanningContext.of("local");
         var ready =
                 console.awaitImage(image ->
                         image.instance(C1)
@@ -49,8 +50,10 @@ class FailedMovesIT {
                                                                         .containsKey("data")
                                                                 == attached)
                                         .isPresent()
-                                && MOVE.plan(image, context).obstacles().isEmpty());
-        return MOVE.plan(ready, context);
+                                && Planner.plan(MOVE, PlanFacts.of(image, "local"))
+                                        .obstacles()
+                                        .isEmpty());
+        return Planner.plan(MOVE, PlanFacts.of(ready, "local"));
     }
 
     private static void failsAndLeavesItRunning(

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.ClusterGroup;
 import dev.pileus.api.Project;
+import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.forecast.Scene;
 import java.util.List;
@@ -94,7 +95,7 @@ class GroupRequestTest {
     @Test
     void theUndoOfADeletionReturnsEachMemberToItsGroups() {
         var image = gpu(incus());
-        var deletion = new GroupRequest.Delete("gpu").draft(image, PlanningContext.of(""));
+        var deletion = new GroupRequest.Delete("gpu").draft(PlanFacts.of(image, ""));
         var undo = deletion.followUp().orElseThrow().change().apply(image);
 
         assertThat(undo.sheet(PlanCase.ENGLISH).commands().lines())

@@ -23,7 +23,7 @@ class ImageChangeTest {
                                         Optional.of(Path.of("root.img")),
                                         "own"),
                                 incus().image())
-                        .in(PlanningContext.of("eu"))
+                        .remote("eu")
                         .steps("meta.tar | Import | own")
                         .commands(
                                 "incus image import meta.tar root.img --alias own eu: --project shop")

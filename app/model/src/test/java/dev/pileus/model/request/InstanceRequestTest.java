@@ -65,7 +65,7 @@ class InstanceRequestTest {
                                         "@edge",
                                         true),
                                 INCUS)
-                        .in(PlanningContext.of("eu"))
+                        .remote("eu")
                         .steps("web | Create | @edge", "web | Start")
                         .commands("incus launch eu:alpine eu:web -p default -p gpu --target @edge")
                         .result("Created web and started it."),
@@ -136,7 +136,7 @@ class InstanceRequestTest {
                                 "This dependent volume will be deleted together with web: fast/data.")
                         .result("web is deleted."),
                 planning(new InstanceRequest.Rename(WEB, "www"), INCUS)
-                        .in(PlanningContext.of("eu"))
+                        .remote("eu")
                         .steps("web | Rename | www")
                         .commands("incus move eu:web eu:www")
                         .result("Renamed web to www."),

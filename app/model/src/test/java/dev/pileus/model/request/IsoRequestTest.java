@@ -129,10 +129,7 @@ class IsoRequestTest {
                         false,
                         "",
                         false);
-        var plan =
-                plan(
-                        Requests.of(new InstanceRequest.Create("default", machine, "m2", true)),
-                        scene());
+        var plan = plan(new InstanceRequest.Create("default", machine, "m2", true), scene());
 
         assertThat(plan.sheet(PlanCase.ENGLISH).commands().split(" && "))
                 .containsExactly(
@@ -145,12 +142,7 @@ class IsoRequestTest {
     void survivesAPlanFile(@TempDir Path folder) throws Exception {
         var cluster = new PlannedCluster("lab", "", "ab", List.of());
         var saved =
-                SavedPlan.of(
-                        Requests.plannable(UPLOAD),
-                        image(scene()),
-                        PlanningContext.of(""),
-                        cluster,
-                        PlanCase.ENGLISH);
+                SavedPlan.of(UPLOAD, PlanFacts.of(image(scene()), ""), cluster, PlanCase.ENGLISH);
         var file = folder.resolve(saved.suggestedName());
         PlanFormat.save(saved, file);
 

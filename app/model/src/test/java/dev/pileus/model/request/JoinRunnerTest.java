@@ -11,7 +11,9 @@ import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerClient;
 import dev.pileus.client.remotes.FoundRemotes;
 import dev.pileus.model.change.Consent;
+import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.connections.ConnectionBook;
@@ -119,7 +121,7 @@ class JoinRunnerTest {
 
     @Test
     void aRevocationOnProductionNeedsConfirmation() {
-        var plan = new ClusterRequest.RevokeToken("m9").plan(IMAGE, PlanningContext.of(""));
+        var plan = Planner.plan(new RevokeTokenRequest("m9"), PlanFacts.of(IMAGE, ""));
 
         assertThat(text(service(PRODUCTION).attempt(plan, SEEN).orElseThrow()))
                 .contains("this production cluster");

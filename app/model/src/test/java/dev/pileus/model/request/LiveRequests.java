@@ -59,9 +59,6 @@ public final class LiveRequests implements AutoCloseable, PlannedChange.Progress
     }
 
     /// Plans with the stock clients' own name for the server behind their socket.
-    public PlannedChange plan(Plannable request) {
-        return request.plan(image(), PlanningContext.of("local"));
-    }
 
     public PlannedChange plan(PlanRequest request) {
         return Planner.plan(request, PlanFacts.of(image(), "local"));
@@ -94,16 +91,8 @@ public final class LiveRequests implements AutoCloseable, PlannedChange.Progress
         return outcome;
     }
 
-    public Outcome run(Plannable request) {
-        return run(plan(request));
-    }
-
     public Outcome run(PlanRequest request) {
         return run(plan(request));
-    }
-
-    void type(RealCluster cluster, PlanRequest request) {
-        type(cluster, Requests.plannable(request));
     }
 
     void undo(Outcome outcome) {
@@ -111,7 +100,7 @@ public final class LiveRequests implements AutoCloseable, PlannedChange.Progress
     }
 
     /// Gives the commands of a plan to the stock client. No argument may hold a space.
-    void type(RealCluster cluster, Plannable request) {
+    void type(RealCluster cluster, PlanRequest request) {
         for (var line : plan(request).sheet(PlanCase.ENGLISH).commands().lines().toList()) {
             cluster.client(line.substring(line.indexOf(' ') + 1).replace("'", "").split(" "));
         }

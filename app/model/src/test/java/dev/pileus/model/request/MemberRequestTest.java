@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.MemberUpdate;
 import dev.pileus.model.change.Outcome;
+import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.members.MemberEdit;
 import dev.pileus.model.text.Remark;
@@ -86,15 +88,13 @@ class MemberRequestTest {
     void plansNothingForMembersThatAreAsWanted() {
         var request = new MemberRequest.SetDomain(List.of("m1"), "default");
 
-        assertThat(request.plan(incus().image(), PlanningContext.of("")).isEmpty()).isTrue();
+        assertThat(Planner.plan(request, PlanFacts.of(incus().image(), "")).isEmpty()).isTrue();
     }
 
     @Test
     void anUndoSaysThatItWasOneAndWhatItChanged() {
         var image = incus().image();
-        var edit =
-                new MemberRequest.SetDomain(List.of("m2"), "a")
-                        .draft(image, PlanningContext.of(""));
+        var edit = new MemberRequest.SetDomain(List.of("m2"), "a").draft(PlanFacts.of(image, ""));
         var undo = (StepPlan) edit.followUp().orElseThrow().change().apply(image);
         var remarks = List.of(new Remark(Tone.OK, undo.text("done")));
         var done = new Outcome(true, remarks, Map.of(), undo.followUp());

@@ -9,12 +9,15 @@ import dev.pileus.api.MemberConfigKey;
 import dev.pileus.client.JoinTokenCalls;
 import dev.pileus.client.remotes.FoundRemotes;
 import dev.pileus.model.change.Consent;
+import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.Peers;
 import dev.pileus.model.connections.ConnectionBook;
 import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.OwnIdentity;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
+import dev.pileus.model.definitions.VolumeListing;
 import dev.pileus.model.join.token.JoinInvitation;
 import dev.pileus.model.join.token.JoinRequest;
 import dev.pileus.model.join.token.JoinRunner;
@@ -113,10 +116,10 @@ class MembershipFailuresIT {
             var last = cluster.members().getLast().name();
             var volumes = Map.of("default", console.client.volumes().listAll("default"));
             var plan =
-                    new MemberRequest.Remove(last)
-                            .plan(
-                                    console.image(),
-                                    PlanningContext.of("local").withVolumes(volumes));
+                    Planner.plan(
+                            new MemberRequest.Remove(last),
+                            PlanFacts.of(console.image(), "local")
+                                    .with(new VolumeListing.All(), Optional.of(volumes)));
             assertThat(plan.obstacles()).isEmpty();
             cluster.killDaemon(last);
 
@@ -170,7 +173,7 @@ class MembershipFailuresIT {
 
         void revokeAndAwaitNothingOf(String name) {
             console.awaitImage(image -> !ExpectedMember.of(image).isEmpty());
-            var revoked = console.run(new ClusterRequest.RevokeToken(name));
+            var revoked = console.run(new RevokeTokenRequest(name));
             assertThat(said(revoked.remarks())).contains("The token for " + name + " is revoked.");
             console.awaitImage(image ->
                     image.certificates().stream().noneMatch(trusted -> trusted.name().equals(name))

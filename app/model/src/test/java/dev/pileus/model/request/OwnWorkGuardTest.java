@@ -3,6 +3,7 @@ package dev.pileus.model.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.Planner;
 import dev.pileus.model.change.RefusedPlan;
 import dev.pileus.model.change.Sequel;
@@ -31,9 +32,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class OwnWorkGuardTest {
     private static final Messages ENGLISH = new Messages(Language.ENGLISH, Clock.systemUTC());
-    private static final ChangeRequest RESTORE =
+    private static final PlanRequest RESTORE =
             new MemberRequest.Restore("m2", RestoreMode.EVERYTHING, "");
-    private static final ChangeRequest REMOVE = new MemberRequest.Remove("m2");
+    private static final PlanRequest REMOVE = new MemberRequest.Remove("m2");
     private final Scene scene =
             Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3", "m4")
                     .administered()
@@ -50,7 +51,7 @@ class OwnWorkGuardTest {
     void refusesARestoreUnlessTheRunIsPausedWithTheHostUp(
             Stage stage, boolean paused, boolean refused) {
         scene.status("Evacuated", "m2");
-        var plan = RESTORE.plan(during(stage, paused), PlanningContext.of(""));
+        var plan = Planner.plan(RESTORE, PlanFacts.of(during(stage, paused), ""));
 
         assertThat(plan.obstacles()).hasSize(refused ? 1 : 0);
         assertThat(plan.sheet(ENGLISH).commands().isEmpty()).isEqualTo(refused);
@@ -69,7 +70,7 @@ class OwnWorkGuardTest {
     @Test
     void refusesAnImportWithoutTargetIfTheConnectedMemberIsInTurn() {
         var request =
-                new ArchiveRequest.ImportInstance(
+                new ImportRequest.OfInstance(
                         new Entity.Instance("default", "new"), Path.of("new.tar"), "", "");
         var image = scene.image();
         var turn = MarkedImages.turn(Stage.REBOOT, "m1", false, image.takenAt());
@@ -90,9 +91,7 @@ class OwnWorkGuardTest {
 
     @Test
     void refusesTheUndoOfAMoveOnceItsSourceIsInTurn() {
-        var move =
-                Requests.of(
-                        new InstanceRequest.Move(List.of(new InstanceKey("default", "web")), "m3"));
+        var move = new InstanceRequest.Move(List.of(new InstanceKey("default", "web")), "m3");
         var before = PlanFacts.of(scene.image(), "");
         var undo = ((StepPlan) move.draft(before)).followUp().orElseThrow();
         var moved =
@@ -140,7 +139,7 @@ class OwnWorkGuardTest {
         assertThat(obstacles(REMOVE, image)).isEmpty();
     }
 
-    private static ChangeRequest setting(String member) {
+    private static PlanRequest setting(String member) {
         return new SettingsRequest(List.of(new SettingChange(member, "user.note", "", "new")));
     }
 
@@ -150,8 +149,8 @@ class OwnWorkGuardTest {
                 image, MarkedImages.turn(stage, "m2", paused, image.takenAt()).config());
     }
 
-    private static String obstacles(ChangeRequest request, ClusterImage image) {
-        return request.plan(image, PlanningContext.of("")).obstacles().stream()
+    private static String obstacles(PlanRequest request, ClusterImage image) {
+        return Planner.plan(request, PlanFacts.of(image, "")).obstacles().stream()
                 .map(one -> one.sentences().in(ENGLISH))
                 .collect(Collectors.joining());
     }

@@ -2,8 +2,11 @@ package dev.pileus.model.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.text.Language;
@@ -27,9 +30,9 @@ final class PlanCase {
             Pattern.compile(
                     "\\b(plan|copies|machines|members|groups|instances|definitions|formation|join|config\\.plan|certificate)\\.[a-z]+|\\{\\d");
 
-    private final ChangeRequest request;
-    private final ClusterImage image;
-    private PlanningContext context = PlanningContext.of("");
+    private final PlanRequest request;
+
+    private PlanFacts facts;
     private List<String> steps = List.of();
     private List<String> commands = List.of();
     private List<String> obstacles = List.of();
@@ -38,17 +41,23 @@ final class PlanCase {
     private String result = "";
     private boolean destructive;
 
-    private PlanCase(ChangeRequest request, ClusterImage image) {
+    private PlanCase(PlanRequest request, ClusterImage image) {
         this.request = request;
-        this.image = image;
+        this.facts = PlanFacts.of(image, "");
     }
 
-    static PlanCase planning(ChangeRequest request, ClusterImage image) {
+    static PlanCase planning(PlanRequest request, ClusterImage image) {
         return new PlanCase(request, image);
     }
 
-    PlanCase in(PlanningContext other) {
-        context = other;
+    public PlanCase remote(String name) {
+        facts = new PlanFacts(facts.image(), name, facts.values());
+        return this;
+    }
+
+    /// Adds the values of needs.
+    public PlanCase in(PlanFacts read) {
+        facts = new PlanFacts(facts.image(), facts.remote(), read.values());
         return this;
     }
 
@@ -89,7 +98,7 @@ final class PlanCase {
     }
 
     void check() {
-        var plan = request.plan(image, context);
+        var plan = Planner.plan(request, facts);
         var sheet = plan.sheet(ENGLISH);
         assertThat(sheet.rows()).map(PlanCase::row).as("steps").isEqualTo(steps);
         assertThat(sheet.commands().lines().toList()).as("commands").isEqualTo(commands);
@@ -101,7 +110,7 @@ final class PlanCase {
         if (obstacles.isEmpty()) {
             assertThat(ENGLISH.text(((StepPlan) plan).text("done"))).isEqualTo(result);
         }
-        assertThat(request.plan(image, context)).as("planned again").isEqualTo(plan);
+        assertThat(Planner.plan(request, facts)).as("planned again").isEqualTo(plan);
         assertTranslated(plan);
     }
 
@@ -143,6 +152,6 @@ final class PlanCase {
 
     @Override
     public String toString() {
-        return request + " on " + image.server().product();
+        return request + " on " + facts.image().server().product();
     }
 }

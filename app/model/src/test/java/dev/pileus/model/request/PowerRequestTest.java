@@ -9,6 +9,8 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
 import dev.pileus.api.StatusCode;
 import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanRequest;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
@@ -28,7 +30,7 @@ class PowerRequestTest {
     private static final InstanceKey WEB = new InstanceKey("default", "web");
     private static final InstanceKey DB = new InstanceKey("shop", "db");
 
-    private static ChangeRequest power(Power power, boolean force, InstanceKey... instances) {
+    private static PlanRequest power(Power power, boolean force, InstanceKey... instances) {
         return new InstanceRequest.ChangePower(power, List.of(instances), force, Instant.EPOCH);
     }
 
@@ -70,7 +72,7 @@ class PowerRequestTest {
                 planning(
                                 power(Power.RESTART, false, WEB),
                                 both(incus(), StatusCode.READY, StatusCode.READY))
-                        .in(PlanningContext.of("eu"))
+                        .remote("eu")
                         .steps("web | Restart")
                         .commands("incus restart eu:web")
                         .result("Restarted web."),
@@ -128,7 +130,7 @@ class PowerRequestTest {
                                         started("b", 20, StatusCode.RUNNING),
                                         started("c", 60, StatusCode.STOPPED)));
 
-        assertThat(request.draft(later, PlanningContext.of("")).steps())
+        assertThat(((StepPlan) request.draft(PlanFacts.of(later, ""))).steps())
                 .map(StepPlan.Step::subject)
                 .containsExactly("b", "c");
     }
@@ -147,9 +149,9 @@ class PowerRequestTest {
                 .containsExactly(Remark.danger("plan.obstacle.restarted", "a", 2));
     }
 
-    private static List<Remark> obstacles(ChangeRequest request, List<Instance> instances) {
+    private static List<Remark> obstacles(PlanRequest request, List<Instance> instances) {
         var facts = PlanFacts.of(incus().image().withInstances(instances), "");
-        return Requests.reviewed(request, facts).obstacles();
+        return Planner.plan(request, facts).obstacles();
     }
 
     private static Instance started(String name, long second, int status) {

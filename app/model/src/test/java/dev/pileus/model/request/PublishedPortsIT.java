@@ -167,7 +167,7 @@ class PublishedPortsIT {
         var read = NetworkPeerKind.INSTANCE.read(console.client, here);
         run(new ResourceRequest.Edit(here, read.value().described("to the shop"), read.etag()));
         assertThat(client("network peer show ovn0 there")).contains("to the shop");
-        run(Requests.deletion(back));
+        run(DefinitionChange.deletion(back));
         expectPeer(here, "The other side is gone");
     }
 
@@ -226,7 +226,7 @@ class PublishedPortsIT {
         expect(remote, 8080, "Unknown: m2 does not answer", "far");
         expect(BRIDGED, 8080, "Leads to a running instance", "near");
         expect(FORWARD, 8080, "Leads to a running instance", "web");
-        assertThat(LiveRequests.said(plan(Requests.deletion(remote)).obstacles()))
+        assertThat(LiveRequests.said(plan(DefinitionChange.deletion(remote)).obstacles()))
                 .contains("No answer from m2");
 
         var edit = plan(publication(FORWARD, 8090, "198.51.100.2"));
@@ -234,7 +234,7 @@ class PublishedPortsIT {
         softly.assertThat(console.attempt(edit).isDone()).as("the edit").isFalse();
         expect(FORWARD, 8080, "Leads to a running instance", "web");
         softly.assertThat(client("network forward show ovn0 192.0.2.130")).doesNotContain("8090");
-        softly.assertThat(console.attempt(plan(Requests.deletion(FORWARD))).isDone())
+        softly.assertThat(console.attempt(plan(DefinitionChange.deletion(FORWARD))).isDone())
                 .as("the deletion")
                 .isFalse();
         softly.assertThat(client("network forward list ovn0 -f csv")).isBlank();

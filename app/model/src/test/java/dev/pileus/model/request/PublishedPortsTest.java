@@ -75,7 +75,7 @@ class PublishedPortsTest extends PortFixture {
                                 plan(new ResourceRequest.Edit(FORWARD, ports(WEB), "")).cautions()))
                 .contains("192.0.2.130:8081 will no longer lead to")
                 .doesNotContain("8080");
-        assertThat(LiveRequests.said(plan(Requests.deletion(FORWARD)).cautions()))
+        assertThat(LiveRequests.said(plan(DefinitionChange.deletion(FORWARD)).cautions()))
                 .contains(":8080", ":8081", ":8082");
     }
 
@@ -175,20 +175,18 @@ class PublishedPortsTest extends PortFixture {
         try (var script = script();
                 var client = script.client()) {
             var image = image(client);
-            var context = PlanningContext.of("");
             var file = folder.resolve("plan.yaml");
             var request = KIND.publish(client, FORWARD, JsonFields.parse(WEB + " listen_port=9"));
             PlanFormat.save(
                     SavedPlan.of(
-                            Requests.plannable(request),
-                            image,
-                            context,
+                            request,
+                            PlanFacts.of(image, ""),
                             new PlannedCluster("test", "", "ab".repeat(32), image.memberNames()),
                             PlanCase.ENGLISH),
                     file);
             var opened = PlanFormat.open(file).request();
-            assertThat(Requests.of(opened)).isEqualTo(request);
-            ((StepPlan) opened.plan(image, context))
+            assertThat(opened).isEqualTo(request);
+            ((StepPlan) Planner.plan(opened, PlanFacts.of(image, "")))
                     .steps()
                     .getFirst()
                     .task()

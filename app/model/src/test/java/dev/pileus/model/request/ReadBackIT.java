@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.Instance;
 import dev.pileus.model.change.Outcome;
+import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.readback.FakeTimer;
 import dev.pileus.model.change.readback.Poller;
 import dev.pileus.model.change.readback.ResultReport.Verdict;
@@ -125,7 +126,7 @@ class ReadBackIT {
     }
 
     private static StockCommands commands(LiveRequests console) {
-        return PlanningContext.of("").commands(console.image());
+        return PlanFacts.of(console.image(), "").commands();
     }
 
     private static InstanceMove moveWithoutForecast(LiveRequests console, String from, String to) {

@@ -140,7 +140,7 @@ class ReplicaEvacuationIT {
         var need = new ReplicaReadiness(Set.copyOf(keys));
         var facts =
                 PlanFacts.of(image, "").with(need, Optional.of(need.ask(console.client, image)));
-        var request = Requests.of(new InstanceRequest.Move(keys, "m3"));
+        var request = new InstanceRequest.Move(keys, "m3");
         return LiveRequests.said(Planner.plan(request, facts).cautions());
     }
 

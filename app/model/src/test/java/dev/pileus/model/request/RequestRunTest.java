@@ -9,19 +9,21 @@ import dev.pileus.api.StorageVolume;
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.Outcome;
+import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.definitions.VolumeChange;
+import dev.pileus.model.definitions.VolumeListing;
 import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.members.maintenance.Script;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -38,7 +40,7 @@ class RequestRunTest {
             "[{\"name\":\"data\",\"location\":\"m1\"},{\"name\":\"data\",\"location\":\"m2\"}]";
     private static final String SNAPSHOT = "[{\"name\":\"data/s1\"}]";
     private static final InstanceKey WEB = new InstanceKey("default", "web");
-    private static final ChangeRequest MOVE =
+    private static final PlanRequest MOVE =
             new VolumeRequest.Move(new Entity.Volume("fast", "default", "data", "m1"), "m2");
 
     private final Script server = Script.start();
@@ -185,7 +187,7 @@ class RequestRunTest {
                 Json.mapper().writeValueAsString(Guest.running("web").instance()));
     }
 
-    static Stream<ChangeRequest> touchingDependentVolumes() {
+    static Stream<PlanRequest> touchingDependentVolumes() {
         return Stream.of(
                 new InstanceRequest.Delete(List.of(WEB)),
                 new InstanceRequest.Revert(WEB, "s1"),
@@ -194,7 +196,7 @@ class RequestRunTest {
 
     @ParameterizedTest
     @MethodSource("touchingDependentVolumes")
-    void leavesADependentVolumeThatThePlanDidNotShow(ChangeRequest request) {
+    void leavesADependentVolumeThatThePlanDidNotShow(PlanRequest request) {
         var now =
                 Guest.stopped("web")
                         .device("a", "type=disk", "pool=fast", "source=data", "dependent=true");
@@ -240,14 +242,13 @@ class RequestRunTest {
         return server.requests().stream().filter(request -> request.startsWith("DELETE")).toList();
     }
 
-    private String run(ChangeRequest request) {
+    private String run(PlanRequest request) {
         return PlanCase.ENGLISH.text(outcome(request).summary());
     }
 
-    private Outcome outcome(ChangeRequest request) {
+    private Outcome outcome(PlanRequest request) {
         var volume = VolumeChange.fresh("default", "data", "", StorageVolume.FILESYSTEM).on("m1");
-        var context = PlanningContext.of("").withVolumes(Map.of("fast", List.of(volume)));
-        var plan = request.plan(planned, context);
+        var plan = Planner.plan(request, VolumeListing.facts(planned, "fast", List.of(volume)));
         try (var client = server.client()) {
             return new PlanRunner(client, () -> ConnectionMark.NONE)
                     .run(plan, Consent.to(plan), new User());

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.client.ClientException;
+import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Peers;
 import dev.pileus.model.forecast.Quorum;
@@ -208,7 +210,7 @@ class SettingsRequestIT {
                 List.of(
                         change(image, ServerKeys.MAX_VOTERS, "" + voters),
                         change(image, ServerKeys.MAX_STANDBY, "" + standbys));
-        console.run(new SettingsRequest(changes).plan(image, PlanningContext.of("")));
+        console.run(Planner.plan(new SettingsRequest(changes), PlanFacts.of(image, "")));
         var leader = image.leader().orElseThrow().name();
         return console.awaitImage(now ->
                 changes.stream().allMatch(change -> change.isMadeIn(now.server().config()))

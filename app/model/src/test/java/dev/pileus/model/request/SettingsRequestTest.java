@@ -4,7 +4,9 @@ import static dev.pileus.model.request.PlanCase.ENGLISH;
 import static dev.pileus.model.request.PlanCase.planning;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.settings.SettingChange;
@@ -31,7 +33,7 @@ class SettingsRequestTest {
                                 new SettingChange("", "cluster.join_token_expiry", "", "1d 2H")));
 
         planning(request, scene.image())
-                .in(PlanningContext.of("east"))
+                .remote("east")
                 .steps(
                         "cluster.join_token_expiry | 3H (default) → 1d 2H | cluster-wide",
                         "core.dns_address | :53 → not set | m2")
@@ -74,7 +76,7 @@ class SettingsRequestTest {
         assertThat(said(plan("", "user.other", "x").obstacles())).contains("no quorum");
         var restricted = Scene.of(Software.INCUS_NEWEST, "m1").restricted().image();
         var request = SettingsRequest.of(restricted, "user.other", "x");
-        assertThat(said(request.plan(restricted, PlanningContext.of("")).obstacles()))
+        assertThat(said(Planner.plan(request, PlanFacts.of(restricted, "")).obstacles()))
                 .contains("restricted");
     }
 
@@ -108,7 +110,7 @@ class SettingsRequestTest {
     })
     void printsNoSecret(String key, String value) {
         var request = SettingsRequest.of(scene.image(), key, value);
-        var plan = request.plan(scene.image(), PlanningContext.of(""));
+        var plan = Planner.plan(request, PlanFacts.of(scene.image(), ""));
 
         assertThat(request.holdsSecret()).isTrue();
         assertThat(request + " " + plan + plan.sheet(ENGLISH))
@@ -135,7 +137,7 @@ class SettingsRequestTest {
                         .image();
         var request = SettingsRequest.of(ours, "cluster.healing_threshold", "900");
 
-        assertThat(said(request.plan(ours, PlanningContext.of("")).cautions()))
+        assertThat(said(Planner.plan(request, PlanFacts.of(ours, "")).cautions()))
                 .contains("first revokes")
                 .doesNotContain("twice");
     }
@@ -145,15 +147,16 @@ class SettingsRequestTest {
         var ours = Scene.of(Software.PILEUS, "m1").extension("cluster_rebalance").image();
         var request = SettingsRequest.of(ours, "cluster.rebalance.interval", "15");
 
-        assertThat(said(request.plan(ours, PlanningContext.of("")).cautions()))
+        assertThat(said(Planner.plan(request, PlanFacts.of(ours, "")).cautions()))
                 .contains("restarts the container");
         assertThat(said(plan("", "cluster.rebalance.interval", "15").cautions()))
                 .contains("only virtual machines");
     }
 
     private PlannedChange plan(String member, String key, String value) {
-        return new SettingsRequest(List.of(new SettingChange(member, key, "", value)))
-                .plan(scene.image(), PlanningContext.of(""));
+        return Planner.plan(
+                new SettingsRequest(List.of(new SettingChange(member, key, "", value))),
+                PlanFacts.of(scene.image(), ""));
     }
 
     private static String said(List<Remark> remarks) {

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.Profile.ProfileUpdate;
+import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Peers;
 import dev.pileus.testkit.Incus6Cluster;
@@ -103,7 +105,7 @@ class SharedEditIT {
     }
 
     private static PlannedChange reviewed(LiveRequests console, ConfigChange change) {
-        return Requests.reviewed(change, Contexts.facts(console.image(), PlanningContext.of("")));
+        return Planner.plan(change, PlanFacts.of(console.image(), ""));
     }
 
     private static ConfigChange limit(LiveRequests console) {

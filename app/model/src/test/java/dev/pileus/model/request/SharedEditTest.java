@@ -9,7 +9,9 @@ import dev.pileus.api.Profile;
 import dev.pileus.api.Profile.ProfileUpdate;
 import dev.pileus.api.StatusCode;
 import dev.pileus.api.StoragePool;
+import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
@@ -78,9 +80,9 @@ class SharedEditTest {
                                 profile("web", NIC),
                                 profile("other", Map.of("type", "nic", "network", "br1"))),
                         List.of());
-        return Requests.reviewed(
+        return Planner.plan(
                 change,
-                Contexts.facts(
+                PlanFacts.of(
                         new ClusterImage(
                                 image.takenAt(),
                                 image.link(),
@@ -94,7 +96,7 @@ class SharedEditTest {
                                 List.of(),
                                 image.unread(),
                                 definitions),
-                        PlanningContext.of("")));
+                        ""));
     }
 
     private PlannedChange editProfile(

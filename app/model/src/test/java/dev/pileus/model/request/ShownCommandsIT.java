@@ -7,11 +7,13 @@ import dev.pileus.api.InstanceSource;
 import dev.pileus.api.NewInstance;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.definitions.VolumeChange;
+import dev.pileus.model.definitions.VolumeListing;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.instances.forms.FieldEdit;
@@ -179,10 +181,9 @@ class ShownCommandsIT {
                 .allMatch(one -> one.groups().equals(List.of("default")));
     }
 
-    private static void type(RealCluster cluster, ClusterImage image, ChangeRequest request) {
+    private static void type(RealCluster cluster, ClusterImage image, PlanRequest request) {
         var volume = VolumeChange.fresh("default", "data", "", StorageVolume.FILESYSTEM).on("m1");
-        var context = PlanningContext.of("").withVolumes(Map.of("default", List.of(volume)));
-        request.plan(image, context)
+        Planner.plan(request, VolumeListing.facts(image, "default", List.of(volume)))
                 .sheet(PlanCase.ENGLISH)
                 .commands()
                 .lines()

@@ -5,10 +5,12 @@ import static dev.pileus.model.request.SampleImages.incus;
 import static dev.pileus.model.request.SampleImages.lxd;
 
 import dev.pileus.api.StorageVolume;
+import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.definitions.VolumeChange;
+import dev.pileus.model.definitions.VolumeListing;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -22,10 +24,9 @@ class VolumeRequestTest {
     private static final InstanceKey WEB = new InstanceKey("shop", "web");
     private static final ClusterImage INCUS = incus().image();
     private static final ClusterImage LXD = lxd().image();
-    private static final PlanningContext KNOWN =
-            PlanningContext.of("")
-                    .withVolumes(
-                            Map.of("fast", List.of(data("m1"), data("m2", "/1.0/instances/web"))));
+    private static final PlanFacts KNOWN =
+            VolumeListing.facts(
+                    INCUS, "fast", List.of(data("m1"), data("m2", "/1.0/instances/web")));
 
     private static StorageVolume data(String member, String... usedBy) {
         return new StorageVolume(

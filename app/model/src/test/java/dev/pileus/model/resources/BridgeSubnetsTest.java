@@ -4,16 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.ConfigUpdate;
 import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanRequest;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.members.Briefings;
-import dev.pileus.model.request.ChangeRequest;
 import dev.pileus.model.request.ConfigChange;
 import dev.pileus.model.request.DefinitionChange;
-import dev.pileus.model.request.Requests;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import java.time.Clock;
@@ -115,24 +115,22 @@ class BridgeSubnetsTest {
         assertThat(subtitle(ovn)).doesNotContain("only be defined");
     }
 
-    private List<String> effects(ChangeRequest request) {
+    private List<String> effects(PlanRequest request) {
         var image = scene.image();
-        return Briefings.effects(Requests.reviewed(request, PlanFacts.of(image, "")), image);
+        return Briefings.effects(Planner.plan(request, PlanFacts.of(image, "")), image);
     }
 
-    private String subtitle(ChangeRequest request) {
-        return Requests.reviewed(request, PlanFacts.of(scene.image(), ""))
-                .sheet(ENGLISH)
-                .subtitle();
+    private String subtitle(PlanRequest request) {
+        return Planner.plan(request, PlanFacts.of(scene.image(), "")).sheet(ENGLISH).subtitle();
     }
 
-    private String obstacles(ChangeRequest request) {
-        var plan = Requests.reviewed(request, PlanFacts.of(scene.image(), ""));
+    private String obstacles(PlanRequest request) {
+        var plan = Planner.plan(request, PlanFacts.of(scene.image(), ""));
         return String.join(
                 "\n", plan.obstacles().stream().map(why -> ENGLISH.text(why.sentences())).toList());
     }
 
-    private static ChangeRequest create(String type, String key, String address) {
+    private static PlanRequest create(String type, String key, String address) {
         return new DefinitionChange.Define(
                 new DefinitionRequest(
                         DefinitionRequest.Kind.NETWORK,
@@ -146,7 +144,7 @@ class BridgeSubnetsTest {
                         List.of()));
     }
 
-    private static ChangeRequest edit(String address) {
+    private static PlanRequest edit(String address) {
         return new ConfigChange.OfNetwork(
                 new Entity.Network("default", "br0"),
                 new ConfigUpdate("", Map.of("ipv4.address", address)),

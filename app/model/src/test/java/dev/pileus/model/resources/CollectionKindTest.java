@@ -25,7 +25,7 @@ import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.history.EventNames;
 import dev.pileus.model.members.maintenance.Script;
-import dev.pileus.model.request.Requests;
+import dev.pileus.model.request.DefinitionChange;
 import dev.pileus.model.resources.edits.ResourceRequest;
 import dev.pileus.model.text.Phrase;
 import java.time.InstantSource;
@@ -41,7 +41,7 @@ class CollectionKindTest {
     private static final String OLD = "{\"name\":\"web\",\"description\":\"old\",\"used_by\":[]}";
     private static final PlanRequest CREATE = new ResourceRequest.Create(WEB, NEW);
     private static final PlanRequest EDIT = new ResourceRequest.Edit(WEB, NEW, "");
-    private static final PlanRequest DELETE = Requests.deletion(WEB);
+    private static final PlanRequest DELETE = DefinitionChange.deletion(WEB);
 
     private final ClusterImage unlisted =
             Scene.of(Software.INCUS_NEWEST, "m1").extension("sample").image();

@@ -9,9 +9,9 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Subject;
+import dev.pileus.model.definitions.VolumeListing;
 import dev.pileus.model.forecast.status.States;
 import dev.pileus.model.instances.schedules.SnapshotSettings;
-import dev.pileus.model.request.Contexts;
 import dev.pileus.model.request.ScheduleRequest;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
@@ -70,7 +70,8 @@ public record ScheduleActions(
                         edit(
                                 subject,
                                 SnapshotSettings.of(volume),
-                                Contexts.listed(context.image(), subject.pool(), List.of(volume))));
+                                VolumeListing.facts(
+                                        context.image(), subject.pool(), List.of(volume))));
     }
 
     private void edit(Entity subject, SnapshotSettings present, PlanFacts known) {

@@ -4,10 +4,11 @@ import dev.pileus.api.StoragePool;
 import dev.pileus.client.ServerApi;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.context.RequestReader;
 import dev.pileus.model.change.Right;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.join.token.NewCluster;
-import dev.pileus.model.request.ClusterRequest;
+import dev.pileus.model.request.FormationRequest;
 import dev.pileus.model.text.Phrase;
 import java.util.Optional;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignG;
@@ -69,6 +70,6 @@ public final class FormationActions {
     }
 
     private void propose(NewCluster wanted) {
-        context.plans().propose(new ClusterRequest.Form(wanted));
+        context.plans().propose(RequestReader.of(context).apply(new FormationRequest(wanted)));
     }
 }

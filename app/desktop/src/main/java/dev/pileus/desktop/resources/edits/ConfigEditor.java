@@ -5,7 +5,9 @@ import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.PlanRunner;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.change.Right;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.Subject;
@@ -14,8 +16,6 @@ import dev.pileus.model.members.MemberEdit;
 import dev.pileus.model.members.RoleGuard;
 import dev.pileus.model.request.ConfigDocuments;
 import dev.pileus.model.request.MemberRequest;
-import dev.pileus.model.request.Plannable;
-import dev.pileus.model.request.Requests;
 import dev.pileus.model.resources.edits.ConfigDraft;
 import dev.pileus.model.resources.edits.SharedEdit;
 import dev.pileus.model.resources.edits.YamlDocument;
@@ -75,7 +75,7 @@ public final class ConfigEditor implements Content {
                 entity,
                 context.server(),
                 change -> {
-                    var plan = Requests.reviewed(change, PlanFacts.of(image, context.remote()));
+                    var plan = Planner.plan(change, PlanFacts.of(image, context.remote()));
                     if (plan instanceof SharedEdit) {
                         throw new InUseException(change);
                     }
@@ -86,9 +86,9 @@ public final class ConfigEditor implements Content {
     /// Thrown instead of saving a resource that instances use, whose edit runs as a plan.
     private static final class InUseException extends RuntimeException {
         private static final long serialVersionUID = 1L;
-        private final transient Plannable change;
+        private final transient PlanRequest change;
 
-        InUseException(Plannable change) {
+        InUseException(PlanRequest change) {
             super(change.subject().name() + " is in use");
             this.change = change;
         }

@@ -26,7 +26,6 @@ import dev.pileus.model.instances.apart.ApartBreaks;
 import dev.pileus.model.instances.move.RiskEffects;
 import dev.pileus.model.instances.move.RsyncLosses;
 import dev.pileus.model.request.InstanceRequest;
-import dev.pileus.model.request.Requests;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -174,7 +173,7 @@ public final class MaintenanceEffects {
                         .flatMap(this::safeTarget);
         if (target.isPresent()) {
             var title = Phrase.of("plan.effect.moveFirst", key.title());
-            var move = Requests.of(new InstanceRequest.Move(List.of(key), target.get()));
+            var move = new InstanceRequest.Move(List.of(key), target.get());
             var outages = Set.of(Kind.DOWN, Kind.DOWN_UNTIL_RESTORE);
             effects.replaceAll(effect ->
                     effect.subject().equals(subject) && outages.contains(effect.kind())

@@ -7,14 +7,14 @@ import dev.pileus.api.Json;
 import dev.pileus.api.NewInstance;
 import dev.pileus.client.ClientSettings;
 import dev.pileus.client.ServerClient;
+import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.instances.copies.CopyRequest;
 import dev.pileus.model.instances.copies.SnapshotCopy;
-import dev.pileus.model.request.ArchiveRequest;
+import dev.pileus.model.request.ImportRequest;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.LiveRequests;
-import dev.pileus.model.request.Plannable;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
@@ -111,8 +111,7 @@ class TwinsIT {
         }
     }
 
-    private static Plannable importAs(String name, Path archive) {
-        return new ArchiveRequest.ImportInstance(
-                new Entity.Instance("default", name), archive, "", "");
+    private static PlanRequest importAs(String name, Path archive) {
+        return new ImportRequest.OfInstance(new Entity.Instance("default", name), archive, "", "");
     }
 }

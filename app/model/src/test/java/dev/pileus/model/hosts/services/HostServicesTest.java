@@ -2,6 +2,8 @@ package dev.pileus.model.hosts.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.state.OvnStates;
@@ -14,7 +16,6 @@ import dev.pileus.model.health.HealthSurvey;
 import dev.pileus.model.hosts.services.ServiceAnswer.State;
 import dev.pileus.model.members.Briefings;
 import dev.pileus.model.request.MemberRequest;
-import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -149,10 +150,9 @@ class HostServicesTest {
     @Test
     void evacuatingTheLastGatewayNeedsAnAcknowledgement() {
         var plan =
-                new MemberRequest.Evacuate("m1", EvacuationMode.AUTOMATIC)
-                        .plan(
-                                withUplinks(Map.of("m2", false, "m3", false)),
-                                PlanningContext.of(""));
+                Planner.plan(
+                        new MemberRequest.Evacuate("m1", EvacuationMode.AUTOMATIC),
+                        PlanFacts.of(withUplinks(Map.of("m2", false, "m3", false)), ""));
         assertThat(plan.acknowledgement()).contains(Phrase.of("services.plan.outage"));
         assertThat(Briefings.effects(plan, withUplinks(Map.of())))
                 .anyMatch(line -> line.matches("DOWN_UNTIL_RESTORE .* last gateway to the uplink"));

@@ -9,7 +9,9 @@ import dev.pileus.api.Json;
 import dev.pileus.api.NewInstance;
 import dev.pileus.api.Profile;
 import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
@@ -25,11 +27,7 @@ import dev.pileus.model.forecast.status.WhatIf;
 import dev.pileus.model.instances.InstanceCreation;
 import dev.pileus.model.instances.copies.SnapshotCopy;
 import dev.pileus.model.instances.forms.InstanceKeysPlan;
-import dev.pileus.model.request.Contexts;
 import dev.pileus.model.request.InstanceRequest;
-import dev.pileus.model.request.Plannable;
-import dev.pileus.model.request.PlanningContext;
-import dev.pileus.model.request.Requests;
 import dev.pileus.model.settings.placement.ScriptletExample;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -73,12 +71,7 @@ class ApartPlansTest {
     void aLaunchReadsTheRuleFromAProfile() {
         var request = create(InstanceSource.image("any"), "", Map.of());
 
-        assertThat(
-                        target(
-                                Requests.reviewed(
-                                        request,
-                                        Contexts.facts(withProfile(), PlanningContext.of("")))))
-                .isEqualTo("m2");
+        assertThat(target(Planner.plan(request, PlanFacts.of(withProfile(), "")))).isEqualTo("m2");
     }
 
     @Test
@@ -107,8 +100,9 @@ class ApartPlansTest {
         assertThat(target(launch("m3", DB))).isEqualTo("m3");
         assertThat(
                         create(InstanceSource.NONE, "m1", DB)
-                                .plan(scene.image(), PlanningContext.of("")))
-                .isInstanceOf(InstanceCreation.class);
+                                .creation(PlanFacts.of(scene.image(), ""))
+                                .target())
+                .isEqualTo("m1");
     }
 
     @Test
@@ -274,8 +268,8 @@ class ApartPlansTest {
         return plan(create(InstanceSource.image("any"), target, config));
     }
 
-    private PlannedChange plan(Plannable request) {
-        return Requests.reviewed(request, Contexts.facts(scene.image(), PlanningContext.of("")));
+    private PlannedChange plan(PlanRequest request) {
+        return Planner.plan(request, PlanFacts.of(scene.image(), ""));
     }
 
     private static InstanceRequest.Create create(

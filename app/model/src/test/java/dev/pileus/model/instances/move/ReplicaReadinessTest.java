@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Instance;
 import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.Planner;
 import dev.pileus.model.change.StepPlan;
@@ -18,8 +19,6 @@ import dev.pileus.model.instances.move.ReplicaReadiness.Boot;
 import dev.pileus.model.members.maintenance.Script;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.MemberRequest;
-import dev.pileus.model.request.Plannable;
-import dev.pileus.model.request.Requests;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import java.time.Clock;
@@ -37,7 +36,7 @@ class ReplicaReadinessTest {
     private static final String UNPROVEN = "No other replica of db is known to be ready";
     private static final String UNKNOWN = "Whether another replica of db is ready is unknown";
     private static final InstanceKey DB1 = new InstanceKey("default", "db1");
-    private static final Plannable EVACUATE =
+    private static final PlanRequest EVACUATE =
             new MemberRequest.Evacuate("m1", EvacuationMode.AUTOMATIC);
 
     private final Guest other = checked("db2", "m2");
@@ -47,7 +46,7 @@ class ReplicaReadinessTest {
                     .add(replica("db1", "m1").with(Instance.EVACUATE_ORIGIN, "m4"))
                     .add(other);
 
-    static Stream<Plannable> requestsThatStopDb1() {
+    static Stream<PlanRequest> requestsThatStopDb1() {
         return Stream.of(
                 EVACUATE,
                 new MemberRequest.Remove("m1"),
@@ -57,9 +56,8 @@ class ReplicaReadinessTest {
 
     @ParameterizedTest
     @MethodSource("requestsThatStopDb1")
-    void aRunningReplicaServesOnlyOnceItsCommandHasPassed(Plannable request) {
-        assertThat(Requests.of(request).needs(scene.image()))
-                .contains(new ReplicaReadiness(Set.of(DB1)));
+    void aRunningReplicaServesOnlyOnceItsCommandHasPassed(PlanRequest request) {
+        assertThat(request.needs(scene.image())).contains(new ReplicaReadiness(Set.of(DB1)));
 
         assertThat(said(request, Optional.empty())).contains(UNKNOWN);
         assertThat(said(request, passed())).contains(UNPROVEN, "stopping db1");
@@ -68,8 +66,8 @@ class ReplicaReadinessTest {
 
     @ParameterizedTest
     @MethodSource("requestsThatStopDb1")
-    void aDryRunLeavesNoReplicaToAsk(Plannable plannable) {
-        var request = Requests.of(plannable);
+    void aDryRunLeavesNoReplicaToAsk(PlanRequest plannable) {
+        var request = plannable;
 
         var facts = ReplicaReadiness.unasked(request, PlanFacts.of(scene.image(), ""));
 
@@ -122,12 +120,12 @@ class ReplicaReadinessTest {
                 Stream.of(replicas).map(Guest::instance).map(Boot::of).collect(Collectors.toSet()));
     }
 
-    private PlannedChange plan(Plannable request, Optional<Set<Boot>> passed) {
+    private PlannedChange plan(PlanRequest request, Optional<Set<Boot>> passed) {
         var facts = PlanFacts.of(scene.image(), "").with(new ReplicaReadiness(Set.of(DB1)), passed);
-        return Planner.plan(Requests.of(request), facts);
+        return Planner.plan(request, facts);
     }
 
-    private String said(Plannable request, Optional<Set<Boot>> passed) {
+    private String said(PlanRequest request, Optional<Set<Boot>> passed) {
         return said(plan(request, passed));
     }
 

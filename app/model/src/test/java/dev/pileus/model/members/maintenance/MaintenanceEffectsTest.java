@@ -11,6 +11,7 @@ import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.PlanBriefings;
 import dev.pileus.model.change.PlanEffects;
 import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Observations;
@@ -19,6 +20,7 @@ import dev.pileus.model.cluster.ties.BridgeForwards;
 import dev.pileus.model.cluster.ties.BridgeForwards.Bridge;
 import dev.pileus.model.cluster.ties.BridgeForwards.Forward;
 import dev.pileus.model.definitions.VolumeChange;
+import dev.pileus.model.definitions.VolumeListing;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.RestoreMode;
@@ -27,17 +29,15 @@ import dev.pileus.model.forecast.Software;
 import dev.pileus.model.forecast.maintenance.Forecaster;
 import dev.pileus.model.instances.move.RsyncLosses;
 import dev.pileus.model.members.Briefings;
-import dev.pileus.model.request.Contexts;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.MemberRequest;
-import dev.pileus.model.request.Plannable;
-import dev.pileus.model.request.Requests;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Tone;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -46,9 +46,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class MaintenanceEffectsTest {
     private static final Messages ENGLISH = new Messages(Language.ENGLISH, Clock.systemUTC());
-    private static final Plannable EVACUATE =
+    private static final PlanRequest EVACUATE =
             new MemberRequest.Evacuate("m1", EvacuationMode.AUTOMATIC);
-    private static final Plannable MOVE =
+    private static final PlanRequest MOVE =
             new InstanceRequest.Move(List.of(new InstanceKey("default", "web")), "m2");
     private static final String RSYNC = "web may lose hard links and ACLs";
 
@@ -158,7 +158,7 @@ class MaintenanceEffectsTest {
     @Test
     void aRefusedPlanListsOnlyItsObstacles() {
         var image = scene.add(guest("web")).status("Offline", "m2", "m3").image();
-        var plan = Planner.plan(Requests.of(EVACUATE), PlanFacts.of(image, ""));
+        var plan = Planner.plan(EVACUATE, PlanFacts.of(image, ""));
 
         var briefing = Briefings.of(plan, image);
 
@@ -206,8 +206,7 @@ class MaintenanceEffectsTest {
         scene.add(guest("web").with(Instance.EVACUATE, "stop"))
                 .add(guest("db").device("gpu", "type=gpu"));
 
-        assertThat(line(EVACUATE, "web stays").remedy().map(Effect.Remedy::request))
-                .contains(Requests.of(MOVE));
+        assertThat(line(EVACUATE, "web stays").remedy().map(Effect.Remedy::request)).contains(MOVE);
         assertThat(line(EVACUATE, "db stays").remedy()).isEmpty();
     }
 
@@ -250,7 +249,7 @@ class MaintenanceEffectsTest {
                         brief(EVACUATE, home),
                         brief(MOVE, home),
                         brief(new MemberRequest.Remove("m1"), home),
-                        brief(Requests.plannable(new BalanceRequest(List.of(move))), home),
+                        brief(new BalanceRequest(List.of(move)), home),
                         brief(new MemberRequest.Restore("m1", RestoreMode.EVERYTHING, ""), away));
 
         assertThat(briefings)
@@ -280,16 +279,19 @@ class MaintenanceEffectsTest {
                         .image();
         var volume = VolumeChange.fresh("default", "data", "", content).on("m1");
         var plan =
-                Requests.reviewed(
+                Planner.plan(
                         new MemberRequest.Remove("m1"),
-                        Contexts.listed(image, "local", List.of(volume)));
+                        PlanFacts.of(image, "")
+                                .with(
+                                        new VolumeListing.All(),
+                                        Optional.of(Map.of("local", List.of(volume)))));
 
         var lines = lines(PlanBriefings.of(plan, plan.sheet(ENGLISH), List.of(), image, ENGLISH));
 
         assertThat(lines.contains("local/data · m1 may lose hard links and ACLs")).isEqualTo(warns);
     }
 
-    private Briefing.Line line(Plannable request, String beginning) {
+    private Briefing.Line line(PlanRequest request, String beginning) {
         var briefing = brief(request, scene);
         var found =
                 briefing.lines().stream()
@@ -306,11 +308,11 @@ class MaintenanceEffectsTest {
                 .toList();
     }
 
-    private static Briefing brief(Plannable request, Scene cluster) {
+    private static Briefing brief(PlanRequest request, Scene cluster) {
         var forward = new Forward("m1", "192.0.2.10", "80/tcp", "10.0.0.5");
         var bridge = new Bridge(List.of(forward), Map.of(), false);
         var image = Observations.add(cluster.image(), new BridgeForwards(Map.of("br", bridge)));
-        var plan = Requests.reviewed(request, PlanFacts.of(image, ""));
+        var plan = Planner.plan(request, PlanFacts.of(image, ""));
         return PlanBriefings.of(plan, plan.sheet(ENGLISH), List.of(), image, ENGLISH);
     }
 

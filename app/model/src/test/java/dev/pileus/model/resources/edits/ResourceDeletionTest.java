@@ -7,7 +7,7 @@ import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
-import dev.pileus.model.request.Requests;
+import dev.pileus.model.request.DefinitionChange;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import java.time.Clock;
@@ -20,7 +20,8 @@ class ResourceDeletionTest {
 
         var plan =
                 Planner.plan(
-                        Requests.deletion(new Entity.StoragePool("tank")), PlanFacts.of(image, ""));
+                        DefinitionChange.deletion(new Entity.StoragePool("tank")),
+                        PlanFacts.of(image, ""));
 
         var english = new Messages(Language.ENGLISH, Clock.systemUTC());
         assertThat(english.text(plan.sheet(english).subtitle()))

@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Json;
 import dev.pileus.api.NewInstance;
+import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.UnreadPart;
@@ -30,7 +32,6 @@ import dev.pileus.model.forecast.maintenance.SafeToReboot;
 import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
 import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.request.MemberRequest;
-import dev.pileus.model.request.PlanningContext;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -328,8 +329,9 @@ class ScriptedPlansTest {
     }
 
     private static PlannedChange move(ClusterImage image, String name) {
-        return new InstanceRequest.Move(List.of(new InstanceKey("default", name)), "m3")
-                .plan(image, PlanningContext.of(""));
+        return Planner.plan(
+                new InstanceRequest.Move(List.of(new InstanceKey("default", name)), "m3"),
+                PlanFacts.of(image, ""));
     }
 
     private static Scene three(Software software) {
@@ -353,8 +355,9 @@ class ScriptedPlansTest {
     }
 
     private static PlannedChange change(ClusterImage image) {
-        return new MemberRequest.Evacuate("m1", EvacuationMode.AUTOMATIC)
-                .plan(image, PlanningContext.of(""));
+        return Planner.plan(
+                new MemberRequest.Evacuate("m1", EvacuationMode.AUTOMATIC),
+                PlanFacts.of(image, ""));
     }
 
     private static PlanSheet sheet(ClusterImage image) {

@@ -5,7 +5,9 @@ import static dev.pileus.model.settings.placement.ScriptedScene.image;
 import static dev.pileus.model.settings.placement.ScriptedScene.script;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.Scene;
@@ -13,7 +15,6 @@ import dev.pileus.model.forecast.Software;
 import dev.pileus.model.forecast.scriptlet.ScriptletResult;
 import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
 import dev.pileus.model.forecast.scriptlet.ScriptletTexts;
-import dev.pileus.model.request.PlanningContext;
 import dev.pileus.model.request.SettingsRequest;
 import dev.pileus.model.settings.placement.TrialCase.Kind;
 import dev.pileus.model.text.Phrase;
@@ -184,8 +185,8 @@ class ScriptletTrialTest {
     }
 
     private static PlannedChange save(ClusterImage image, String source) {
-        return SettingsRequest.of(image, ScriptletSetup.KEY, source)
-                .plan(image, PlanningContext.of(""));
+        return Planner.plan(
+                SettingsRequest.of(image, ScriptletSetup.KEY, source), PlanFacts.of(image, ""));
     }
 
     private static String text(List<Remark> remarks) {
