@@ -5,8 +5,8 @@ import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.FormWorkflow;
 import dev.pileus.desktop.wizards.Note;
+import dev.pileus.model.archives.ExportFile;
 import dev.pileus.model.archives.TypedPath;
-import dev.pileus.model.backup.export.ExportPlan;
 import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.request.ExportRequest;
@@ -66,7 +66,7 @@ final class ExportWorkflow extends FormWorkflow {
         if (path.isEmpty()) {
             return Note.danger("exports.file.path");
         }
-        return ExportPlan.fault(path.get())
+        return ExportFile.fault(path.get())
                 .map(fault -> new Note(Tone.DANGER, fault))
                 .orElseGet(() ->
                         exists(path.get())

@@ -63,10 +63,6 @@ public record ExportPlan(
         return live.map(export -> export.obstacles(compression())).orElse(List.of());
     }
 
-    public static Optional<Phrase> fault(Path file) {
-        return ExportFile.fault(file);
-    }
-
     private String title() {
         return new InstanceKey(subject.project(), subject.name()).title();
     }
