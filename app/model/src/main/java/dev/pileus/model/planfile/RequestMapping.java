@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 /// here. A record is a map of its components; a case of a sealed type is a map with one key, its
 /// [JsonTypeName]. Only the permitted subclasses and the types of registered kinds are ever
 /// created.
+///
+/// Does not bind with Jackson, which reports an unknown key after the faults that follow it: a plan
+/// of a newer release could be called invalid.
 final class RequestMapping {
     private static final Map<Class<?>, Function<YamlNode, Object>> SCALARS =
             Map.of(
