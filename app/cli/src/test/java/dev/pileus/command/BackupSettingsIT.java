@@ -9,7 +9,7 @@ import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.live.FreshImage;
-import dev.pileus.model.request.SettingsRequest;
+import dev.pileus.model.settings.SettingsRequest;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;

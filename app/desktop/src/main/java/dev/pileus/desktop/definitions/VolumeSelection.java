@@ -12,7 +12,7 @@ import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.definitions.VolumeChange.Kind;
 import dev.pileus.model.definitions.VolumeListing;
-import dev.pileus.model.request.VolumeRequest;
+import dev.pileus.model.definitions.VolumeRequest;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.HashSet;

@@ -17,7 +17,7 @@ import dev.pileus.model.health.CheckFinding;
 import dev.pileus.model.health.HealthState;
 import dev.pileus.model.health.HealthWatch;
 import dev.pileus.model.health.MuteBook;
-import dev.pileus.model.request.MemberRequest;
+import dev.pileus.model.members.MemberRequest;
 import dev.pileus.model.text.Tone;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -16,7 +16,7 @@ import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.live.LiveCluster;
 import dev.pileus.model.cluster.operations.SnapshotChanges;
 import dev.pileus.model.instances.InstanceEdit;
-import dev.pileus.model.request.InstanceRequest;
+import dev.pileus.model.instances.InstanceRequest;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.Comparator;

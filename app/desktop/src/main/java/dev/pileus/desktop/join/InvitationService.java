@@ -23,7 +23,7 @@ import dev.pileus.model.join.token.MemberSettings;
 import dev.pileus.model.join.token.RemoteJoin;
 import dev.pileus.model.members.tokens.ExpectedMember;
 import dev.pileus.model.members.tokens.JoinPlacement;
-import dev.pileus.model.request.RevokeTokenRequest;
+import dev.pileus.model.members.tokens.RevokeTokenRequest;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.net.HttpURLConnection;

@@ -16,7 +16,7 @@ import dev.pileus.model.join.check.ClusterChecks;
 import dev.pileus.model.join.token.JoinInvitation;
 import dev.pileus.model.members.tokens.ExpectedMember;
 import dev.pileus.model.members.tokens.JoinPlacement;
-import dev.pileus.model.request.RevokeTokenRequest;
+import dev.pileus.model.members.tokens.RevokeTokenRequest;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.nio.file.Path;

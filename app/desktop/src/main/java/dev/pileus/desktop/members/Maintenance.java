@@ -17,7 +17,7 @@ import dev.pileus.model.forecast.maintenance.Forecaster;
 import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
 import dev.pileus.model.forecast.maintenance.RestorePlan;
 import dev.pileus.model.forecast.status.InstanceTexts;
-import dev.pileus.model.request.MemberRequest;
+import dev.pileus.model.members.MemberRequest;
 import dev.pileus.model.text.Phrase;
 import java.util.HashMap;
 import java.util.Map;

@@ -3,10 +3,10 @@ package dev.pileus.desktop.members;
 import dev.pileus.desktop.change.Proposal;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.instances.InstanceRequest;
 import dev.pileus.model.instances.move.InstanceMove;
 import dev.pileus.model.members.MemberEdit;
-import dev.pileus.model.request.InstanceRequest;
-import dev.pileus.model.request.MemberRequest;
+import dev.pileus.model.members.MemberRequest;
 import java.util.List;
 import java.util.function.Supplier;
 

@@ -7,7 +7,7 @@ import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.change.Right;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Subject;
-import dev.pileus.model.request.AccessRequest;
+import dev.pileus.model.settings.access.AccessRequest;
 import dev.pileus.model.settings.access.ClientScope;
 import dev.pileus.model.settings.access.OpenToken;
 import dev.pileus.model.settings.access.TrustedClient;

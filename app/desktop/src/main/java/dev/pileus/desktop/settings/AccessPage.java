@@ -9,7 +9,7 @@ import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.status.DoubtTexts;
-import dev.pileus.model.request.AccessRequest;
+import dev.pileus.model.settings.access.AccessRequest;
 import dev.pileus.model.settings.access.OpenToken;
 import dev.pileus.model.settings.access.TrustedClient;
 import dev.pileus.model.text.Messages;

@@ -3,7 +3,7 @@ package dev.pileus.desktop.settings;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.FormWorkflow;
-import dev.pileus.model.request.AccessRequest;
+import dev.pileus.model.settings.access.AccessRequest;
 import dev.pileus.model.settings.access.ClientScope;
 import dev.pileus.model.settings.access.TrustTokenPlan;
 import dev.pileus.model.settings.access.TrustedClient;

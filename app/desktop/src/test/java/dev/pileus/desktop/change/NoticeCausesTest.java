@@ -15,7 +15,7 @@ import dev.pileus.model.definitions.DefinitionPlan;
 import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.definitions.DiskReview;
 import dev.pileus.model.forecast.StockCommands;
-import dev.pileus.model.request.RevokeTokenRequest;
+import dev.pileus.model.members.tokens.RevokeTokenRequest;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;

@@ -13,7 +13,7 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.Trouble;
-import dev.pileus.model.request.RevokeTokenRequest;
+import dev.pileus.model.members.tokens.RevokeTokenRequest;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
 import java.util.List;

@@ -8,7 +8,7 @@ import dev.pileus.model.change.RefusedPlan;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.IdentityView;
 import dev.pileus.model.cluster.Observations;
-import dev.pileus.model.request.SettingsRequest;
+import dev.pileus.model.settings.SettingsRequest;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 

@@ -6,7 +6,7 @@ import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
-import dev.pileus.model.request.RevokeTokenRequest;
+import dev.pileus.model.members.tokens.RevokeTokenRequest;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -25,7 +25,7 @@ import dev.pileus.model.health.HealthChecks;
 import dev.pileus.model.health.HealthState;
 import dev.pileus.model.health.HealthSurvey;
 import dev.pileus.model.health.MemberFacts;
-import dev.pileus.model.request.MemberRequest;
+import dev.pileus.model.members.MemberRequest;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import dev.pileus.testkit.Slow;

@@ -12,7 +12,7 @@ import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.connections.Route;
 import dev.pileus.model.forecast.StockCommands;
-import dev.pileus.model.request.InstanceRequest;
+import dev.pileus.model.instances.InstanceRequest;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.pileus.model.change;
 
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.instances.RollbackPlan;
-import dev.pileus.model.request.InstanceEffects;
+import dev.pileus.model.definitions.RollbackPlan;
+import dev.pileus.model.planfile.InstanceEffects;
 import java.util.List;
 import java.util.stream.Stream;
 

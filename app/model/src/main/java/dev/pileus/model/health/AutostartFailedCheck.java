@@ -10,7 +10,7 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.cluster.state.Availability;
-import dev.pileus.model.request.InstanceRequest;
+import dev.pileus.model.instances.InstanceRequest;
 import dev.pileus.model.text.Phrase;
 import java.util.HashSet;
 import java.util.List;

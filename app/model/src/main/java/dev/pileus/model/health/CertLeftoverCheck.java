@@ -6,7 +6,7 @@ import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.cluster.state.JoinTimes;
 import dev.pileus.model.cluster.state.MemberCertificates;
 import dev.pileus.model.members.tokens.JoinPlacement;
-import dev.pileus.model.request.RevokeTokenRequest;
+import dev.pileus.model.members.tokens.RevokeTokenRequest;
 import dev.pileus.model.text.Phrase;
 import java.time.Instant;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.pileus.model.health;
 
 import dev.pileus.model.cluster.UnreadPart.Part;
-import dev.pileus.model.request.SettingsRequest;
+import dev.pileus.model.settings.SettingsRequest;
 import dev.pileus.model.text.Phrase;
 
 /// Warns if `cluster.healing_threshold` is set although there is no shared pool whose instances

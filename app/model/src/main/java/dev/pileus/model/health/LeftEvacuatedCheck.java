@@ -10,7 +10,7 @@ import dev.pileus.model.cluster.state.OwnWork;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.status.DoubtTexts;
-import dev.pileus.model.request.MemberRequest;
+import dev.pileus.model.members.MemberRequest;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.stream.Collectors;

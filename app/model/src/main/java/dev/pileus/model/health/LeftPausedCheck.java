@@ -8,8 +8,8 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.forecast.Doubt;
+import dev.pileus.model.instances.InstanceRequest;
 import dev.pileus.model.instances.PowerChange.Power;
-import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 

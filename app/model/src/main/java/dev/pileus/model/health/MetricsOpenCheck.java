@@ -1,7 +1,7 @@
 package dev.pileus.model.health;
 
 import dev.pileus.api.Flags;
-import dev.pileus.model.request.SettingsRequest;
+import dev.pileus.model.settings.SettingsRequest;
 import dev.pileus.model.text.Phrase;
 
 /// Warns if the metrics endpoint can be read without a client certificate, because

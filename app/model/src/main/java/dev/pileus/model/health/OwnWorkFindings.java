@@ -2,7 +2,7 @@ package dev.pileus.model.health;
 
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.state.OwnWork;
-import dev.pileus.model.request.MemberRequest;
+import dev.pileus.model.members.MemberRequest;
 import dev.pileus.model.text.Phrase;
 
 /// Reports the members whose state a console has caused, for which the usual advice would do harm.

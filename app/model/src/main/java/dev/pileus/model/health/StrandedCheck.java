@@ -4,7 +4,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.forecast.maintenance.LeftoverInstances;
-import dev.pileus.model.request.InstanceRequest;
+import dev.pileus.model.instances.InstanceRequest;
 import dev.pileus.model.text.Phrase;
 
 /// Finds instances that are still where an evacuation moved them, although their original member is

@@ -7,7 +7,6 @@ import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.cluster.state.Availability;
 import dev.pileus.model.forecast.start.StartForecast;
 import dev.pileus.model.forecast.start.StartRisk;
-import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.text.Remark;
 import java.time.Instant;
 import java.util.List;

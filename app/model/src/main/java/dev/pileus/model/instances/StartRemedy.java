@@ -3,7 +3,6 @@ package dev.pileus.model.instances;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.request.InstanceRequest;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package dev.pileus.model.members;
 
 import dev.pileus.api.MemberUpdate;
 import dev.pileus.cloud.ServiceAddress;
+import dev.pileus.model.change.AbsentMembers;
 import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;

@@ -9,7 +9,7 @@ import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.power.StopMarks;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.planfile.SavedPlan.Consequence;
-import dev.pileus.model.request.ConfigChange;
+import dev.pileus.model.resources.edits.ConfigChange;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;

@@ -1,6 +1,7 @@
 package dev.pileus.model.request;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import dev.pileus.model.change.AbsentMembers;
 import dev.pileus.model.change.Footprint;
 import dev.pileus.model.change.Need;
 import dev.pileus.model.change.PlanFacts;
@@ -18,7 +19,6 @@ import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.definitions.DiskReview;
 import dev.pileus.model.definitions.ProfileOrProject;
 import dev.pileus.model.join.check.NewPoolDisks;
-import dev.pileus.model.members.AbsentMembers;
 import dev.pileus.model.resources.BridgeSubnets;
 import dev.pileus.model.resources.edits.ResourceRequest;
 import java.util.List;

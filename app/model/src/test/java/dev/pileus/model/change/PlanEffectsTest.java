@@ -2,6 +2,7 @@ package dev.pileus.model.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.backup.export.ExportRequest;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.state.OwnWork;
@@ -10,12 +11,11 @@ import dev.pileus.model.definitions.VolumeChange;
 import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
+import dev.pileus.model.instances.InstanceRequest;
 import dev.pileus.model.instances.PowerChange.Power;
 import dev.pileus.model.members.Briefings;
+import dev.pileus.model.members.MemberRequest;
 import dev.pileus.model.request.DefinitionChange;
-import dev.pileus.model.request.ExportRequest;
-import dev.pileus.model.request.InstanceRequest;
-import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

@@ -14,7 +14,7 @@ import dev.pileus.model.forecast.status.RebootWords;
 import dev.pileus.model.forecast.status.VerdictRow;
 import dev.pileus.model.forecast.status.WhatIf;
 import dev.pileus.model.hosts.services.HostStatements;
-import dev.pileus.model.request.MemberRequest;
+import dev.pileus.model.members.MemberRequest;
 import dev.pileus.model.rolling.RunMarker;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;

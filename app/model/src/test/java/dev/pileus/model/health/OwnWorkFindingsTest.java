@@ -6,7 +6,7 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.state.OwnWork;
 import dev.pileus.model.cluster.state.RunProgress.Stage;
 import dev.pileus.model.forecast.MarkedImages;
-import dev.pileus.model.request.MemberRequest;
+import dev.pileus.model.members.MemberRequest;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package dev.pileus.model.health;
 import static dev.pileus.model.health.HealthScene.said;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.request.AccessRequest;
+import dev.pileus.model.settings.access.AccessRequest;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

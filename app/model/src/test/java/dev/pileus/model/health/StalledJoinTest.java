@@ -8,7 +8,7 @@ import dev.pileus.model.cluster.state.JoinTimes;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.members.tokens.JoinPlacement;
-import dev.pileus.model.request.RevokeTokenRequest;
+import dev.pileus.model.members.tokens.RevokeTokenRequest;
 import dev.pileus.model.text.Phrase;
 import java.time.Instant;
 import java.util.List;

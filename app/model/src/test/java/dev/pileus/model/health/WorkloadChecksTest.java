@@ -14,7 +14,7 @@ import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.Software;
-import dev.pileus.model.request.InstanceRequest;
+import dev.pileus.model.instances.InstanceRequest;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -23,7 +23,6 @@ import dev.pileus.model.forecast.maintenance.SafeToReboot;
 import dev.pileus.model.forecast.status.FailureTexts;
 import dev.pileus.model.forecast.status.RebootWords;
 import dev.pileus.model.members.maintenance.Script;
-import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;

@@ -6,7 +6,6 @@ import dev.pileus.api.MemberUpdate;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
-import dev.pileus.model.request.MemberRequest;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;

@@ -11,7 +11,7 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.members.Briefings;
-import dev.pileus.model.request.MemberRequest;
+import dev.pileus.model.members.MemberRequest;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

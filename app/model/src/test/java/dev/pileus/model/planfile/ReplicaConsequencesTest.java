@@ -11,7 +11,7 @@ import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.instances.move.ReplicaReadiness;
 import dev.pileus.model.instances.move.ReplicaReadiness.Boot;
-import dev.pileus.model.request.MemberRequest;
+import dev.pileus.model.members.MemberRequest;
 import dev.pileus.model.text.Messages;
 import java.util.List;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.definitions.warnings.WarningChange.Kind;
-import dev.pileus.model.request.WarningRequest;
+import dev.pileus.model.definitions.warnings.WarningRequest;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Set;

@@ -7,7 +7,7 @@ import dev.pileus.model.change.Right;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.members.GroupEdit;
-import dev.pileus.model.request.GroupRequest;
+import dev.pileus.model.members.GroupRequest;
 import dev.pileus.model.text.Phrase;
 import java.util.Optional;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignD;

@@ -9,7 +9,7 @@ import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.networks.acl.AclTarget;
 import dev.pileus.model.networks.acl.NetworkAcl;
 import dev.pileus.model.networks.acl.NetworkAclKind;
-import dev.pileus.model.request.ConfigChange;
+import dev.pileus.model.resources.edits.ConfigChange;
 import dev.pileus.model.resources.edits.ResourceRequest;
 import dev.pileus.model.text.Phrase;
 import java.util.List;

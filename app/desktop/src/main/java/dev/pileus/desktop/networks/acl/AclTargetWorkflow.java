@@ -5,7 +5,7 @@ import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.FormWorkflow;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.networks.acl.AclTarget;
-import dev.pileus.model.request.ConfigChange;
+import dev.pileus.model.resources.edits.ConfigChange;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.function.Consumer;

@@ -10,7 +10,7 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.server.Capabilities;
-import dev.pileus.model.request.ConfigChange;
+import dev.pileus.model.resources.edits.ConfigChange;
 import dev.pileus.model.text.NaturalOrder;
 import dev.pileus.model.text.Phrase;
 import java.util.Comparator;

@@ -15,7 +15,7 @@ import dev.pileus.model.health.HealthChecks;
 import dev.pileus.model.health.HealthSurvey;
 import dev.pileus.model.hosts.services.ServiceAnswer.State;
 import dev.pileus.model.members.Briefings;
-import dev.pileus.model.request.MemberRequest;
+import dev.pileus.model.members.MemberRequest;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

@@ -15,7 +15,7 @@ import dev.pileus.model.forecast.Software;
 import dev.pileus.model.forecast.scriptlet.ScriptletResult;
 import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
 import dev.pileus.model.forecast.scriptlet.ScriptletTexts;
-import dev.pileus.model.request.SettingsRequest;
+import dev.pileus.model.settings.SettingsRequest;
 import dev.pileus.model.settings.placement.TrialCase.Kind;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;

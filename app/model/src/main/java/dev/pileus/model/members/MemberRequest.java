@@ -1,0 +1,223 @@
+package dev.pileus.model.members;
+
+import com.fasterxml.jackson.annotation.JsonTypeName;
+import dev.pileus.model.change.Footprint;
+import dev.pileus.model.change.Need;
+import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanRequest;
+import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.RefusedPlan;
+import dev.pileus.model.change.Right;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.Subject;
+import dev.pileus.model.definitions.VolumeListing;
+import dev.pileus.model.forecast.EvacuationMode;
+import dev.pileus.model.forecast.Quorum;
+import dev.pileus.model.forecast.RestoreMode;
+import dev.pileus.model.forecast.maintenance.Forecaster;
+import dev.pileus.model.instances.move.ReplicaReadiness;
+import dev.pileus.model.members.maintenance.DisplacedInstances;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// A change of cluster members.
+public sealed interface MemberRequest extends PlanRequest {
+    @Override
+    Entity subject();
+
+    @Override
+    default List<Need<?>> needs(ClusterImage image) {
+        return List.of();
+    }
+
+    @Override
+    default Footprint touches(PlanFacts facts) {
+        return Footprint.of(Right.ADMINISTER, subject())
+                .on(subject().all().stream().map(Subject::name).toList());
+    }
+
+    @Override
+    default boolean plansRemainder() {
+        return false;
+    }
+
+    /// Moves or stops the instances of a member and puts it into maintenance.
+    @JsonTypeName("member.evacuate")
+    record Evacuate(String member, EvacuationMode mode) implements MemberRequest {
+        @Override
+        public Entity subject() {
+            return new Entity.Member(member);
+        }
+
+        @Override
+        public List<Need<?>> needs(ClusterImage image) {
+            return Quorum.of(image).holds()
+                    ? ReplicaReadiness.of(image.instancesOn(member).stream())
+                    : List.of();
+        }
+
+        @Override
+        public PlannedChange draft(PlanFacts facts) {
+            var image = ReplicaReadiness.inform(facts);
+            var plan = MemberMaintenance.evacuation(image, member, mode, facts.commands());
+            return MaintenanceRefusals.of(plan.forecast(), image)
+                    .filter(_ -> plan.obstacles().isEmpty())
+                    .map(reason -> RefusedPlan.of(plan, reason))
+                    .orElseGet(() -> HostServicePlan.evacuation(plan, image, member));
+        }
+
+        @Override
+        public boolean plansRemainder() {
+            return true;
+        }
+    }
+
+    /// Ends the maintenance of a member.
+    ///
+    /// @param domain its new failure domain; empty to keep the current one
+    @JsonTypeName("member.restore")
+    record Restore(String member, RestoreMode mode, String domain) implements MemberRequest {
+        @Override
+        public Entity subject() {
+            return new Entity.Member(member);
+        }
+
+        @Override
+        public List<Need<?>> needs(ClusterImage image) {
+            if (!Quorum.of(image).holds()) {
+                return List.of();
+            }
+            var returning = DisplacedInstances.running(image.instances(), member);
+            return ReplicaReadiness.of(
+                    returning.stream().flatMap(key -> image.instance(key).stream()));
+        }
+
+        @Override
+        public PlannedChange draft(PlanFacts facts) {
+            var image = ReplicaReadiness.inform(facts);
+            var forecast = Forecaster.INSTANCE.restore(image, member, mode, facts.remote());
+            var plan = new MemberMaintenance(forecast, facts.commands(), domain, false);
+            return MaintenanceRefusals.of(forecast, image)
+                    .map(reason -> RefusedPlan.of(plan, reason))
+                    .orElse(plan);
+        }
+
+        @Override
+        public boolean plansRemainder() {
+            return true;
+        }
+    }
+
+    /// Removes a member from the cluster. The plan warns if the volumes are not known, and is
+    /// blocked if the member is part of Ceph and Ceph was not asked.
+    @JsonTypeName("member.remove")
+    record Remove(String member) implements MemberRequest {
+        @Override
+        public Entity subject() {
+            return new Entity.Member(member);
+        }
+
+        /// Reads nothing without a quorum, since asking would only hang.
+        @Override
+        public List<Need<?>> needs(ClusterImage image) {
+            var needs = new ArrayList<Need<?>>();
+            if (Quorum.of(image).holds()) {
+                needs.add(new CephRemovalCheck(member));
+                needs.add(new VolumeListing.All());
+                needs.addAll(ReplicaReadiness.of(image.instancesOn(member).stream()));
+            }
+            return needs;
+        }
+
+        @Override
+        public Footprint touches(PlanFacts facts) {
+            return Footprint.of(Right.ADMINISTER, subject()).removing(member);
+        }
+
+        @Override
+        public PlannedChange draft(PlanFacts facts) {
+            var image = ReplicaReadiness.inform(facts);
+            var volumes = facts.find(new VolumeListing.All()).orElse(Optional.empty());
+            var ceph =
+                    facts.find(new CephRemovalCheck(member)).orElseGet(CephRemovalPlan.None::new);
+            return HostServicePlan.removal(
+                    RemovalPlan.of(image, member, volumes, facts.commands(), ceph), image, member);
+        }
+
+        /// Returns the removal as if the member had no custom volumes, for the preview of a drag.
+        public RemovalPlan preview(PlanFacts facts) {
+            return RemovalPlan.of(
+                    facts.image(),
+                    member,
+                    Optional.of(Map.of()),
+                    facts.commands(),
+                    new CephRemovalPlan.None());
+        }
+
+        @Override
+        public boolean plansRemainder() {
+            return true;
+        }
+    }
+
+    /// Changes members' properties and settings; only the differences are applied.
+    ///
+    /// @param changes at least one
+    @JsonTypeName("member.edit")
+    record Edit(List<MemberEdit.Change> changes) implements MemberRequest {
+        public Edit {
+            changes = List.copyOf(changes);
+        }
+
+        @Override
+        public Entity subject() {
+            return Entity.ofMembers(changes.stream().map(MemberEdit.Change::member).toList());
+        }
+
+        @Override
+        public MemberEdit draft(PlanFacts facts) {
+            return MemberEdit.of(facts.image(), changes, facts.commands());
+        }
+    }
+
+    /// Puts members into a failure domain.
+    @JsonTypeName("member.set-domain")
+    record SetDomain(List<String> members, String domain) implements MemberRequest {
+        public SetDomain {
+            members = List.copyOf(members);
+        }
+
+        @Override
+        public Entity subject() {
+            return Entity.ofMembers(members);
+        }
+
+        @Override
+        public MemberEdit draft(PlanFacts facts) {
+            return MemberEdit.toDomain(facts.image(), members, domain, facts.commands());
+        }
+    }
+
+    /// Adds members to a group.
+    ///
+    /// @param left the group to remove them from; empty for none
+    @JsonTypeName("member.add-to-group")
+    record AddToGroup(List<String> members, String group, String left) implements MemberRequest {
+        public AddToGroup {
+            members = List.copyOf(members);
+        }
+
+        @Override
+        public Entity subject() {
+            return Entity.ofMembers(members);
+        }
+
+        @Override
+        public MemberEdit draft(PlanFacts facts) {
+            return MemberEdit.toGroup(facts.image(), members, group, left, facts.commands());
+        }
+    }
+}
