@@ -4,8 +4,8 @@ import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Subject;
-import dev.pileus.model.definitions.DefinitionDeletion;
 import dev.pileus.model.definitions.DefinitionPlan;
+import dev.pileus.model.resources.edits.ResourceDeletion;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -54,7 +54,7 @@ final class NoticeCauses {
         return switch (change) {
             case DefinitionPlan creation ->
                     creation.wanted().entity().equals(begun) && creation.silent().isEmpty();
-            case DefinitionDeletion deletion -> deletion.users().containsKey(begun);
+            case ResourceDeletion deletion -> deletion.users().containsKey(begun);
             default -> false;
         };
     }

@@ -7,7 +7,6 @@ import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.Outcome;
-import dev.pileus.model.change.PlanEffects;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.PlanRunner;
@@ -193,7 +192,7 @@ public final class PlanService {
     /// Returns whether the runner wants consent, or the plan loses or changes data.
     private boolean needsReview(PlannedChange plan) {
         return !runner.refusals(plan, Consent.NONE).isEmpty()
-                || PlanEffects.of(plan, cluster.image().get()).stream()
+                || plan.effects(cluster.image().get()).stream()
                         .anyMatch(effect -> effect.kind().concernsData());
     }
 

@@ -10,7 +10,6 @@ import dev.pileus.desktop.wizards.Form.Choice;
 import dev.pileus.desktop.wizards.Form.Option;
 import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.Briefing;
-import dev.pileus.model.change.PlanEffects;
 import dev.pileus.model.repair.DatabaseRepair;
 import dev.pileus.model.repair.Diagnosis;
 import dev.pileus.model.repair.Diagnosis.Finding;
@@ -216,7 +215,7 @@ final class RepairPages {
         if (found.recipes().stream().noneMatch(Recipe.Recover.class::isInstance)) {
             return List.of();
         }
-        var effects = PlanEffects.of(new DatabaseRepair(found, workflow.copy()), found.image());
+        var effects = new DatabaseRepair(found, workflow.copy()).effects(found.image());
         var losses =
                 effects.stream()
                         .filter(effect -> effect.kind().isLasting())

@@ -10,12 +10,12 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
-import dev.pileus.model.definitions.DefinitionDeletion;
 import dev.pileus.model.definitions.DefinitionPlan;
 import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.definitions.DiskReview;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.members.tokens.RevokeTokenRequest;
+import dev.pileus.model.resources.edits.ResourceDeletion;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -58,7 +58,7 @@ class NoticeCausesTest {
     @Test
     void aFailedCreationLeavesWhenItsPoolIsDeletedOrCreatedOtherwise() {
         var deletion =
-                DefinitionDeletion.of(
+                ResourceDeletion.ofEntities(
                         List.of(new Entity.StoragePool("fast")),
                         ClusterImage.nothing().definitions(),
                         COMMANDS);

@@ -7,7 +7,6 @@ import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.archives.twins.Twins;
 import dev.pileus.model.change.Affected;
-import dev.pileus.model.change.Affecting;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.PlacementKeys;
@@ -164,7 +163,7 @@ public record ImportPlan(
     }
 
     private record Upload(Entity subject, Path file, String pool, String member)
-            implements Task, Expecting, Affecting {
+            implements Task, Expecting {
         @Override
         public List<Effect> effects(ClusterImage image) {
             var note =

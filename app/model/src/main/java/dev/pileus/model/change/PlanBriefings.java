@@ -25,7 +25,7 @@ public final class PlanBriefings {
             List<Remark> backups,
             ClusterImage image,
             Messages messages) {
-        var effects = PlanEffects.of(plan, image);
+        var effects = plan.effects(image);
         var obstacles = plan.obstacles();
 
         var remarks =

@@ -7,6 +7,7 @@ import dev.pileus.api.StorageVolume.NewVolume;
 import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.Effect;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.Task;
@@ -26,11 +27,13 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /// A plan for one operation on a custom volume, including its creation.
@@ -39,13 +42,15 @@ import java.util.Set;
 /// @param target depending on the kind: the destination member, the instance as `PROJECT/NAME`, a
 ///   snapshot's name, or the new size
 /// @param path the mount path in the instance, or a copy's destination as `POOL/NAME`
+/// @param rollback present if a restore is on a pool that must delete later snapshots for it
 public record VolumeChange(
         Kind kind,
         String pool,
         StorageVolume volume,
         String target,
         String path,
-        StockCommands commands)
+        StockCommands commands,
+        Optional<Rollback> rollback)
         implements StepPlan {
     private static final Duration TIMEOUT = Duration.ofHours(6);
 
@@ -105,6 +110,11 @@ public record VolumeChange(
         }
     }
 
+    /// Returns this restore with the later snapshots that are in its way.
+    public VolumeChange with(Rollback later) {
+        return new VolumeChange(kind, pool, volume, target, path, commands, Optional.of(later));
+    }
+
     @Override
     public String key() {
         return "definitions.volume." + kind.word() + ".";
@@ -151,7 +161,7 @@ public record VolumeChange(
         var subject = Affected.of(data.getFirst());
         return switch (kind) {
             case DELETE -> List.of(Effect.deleted(subject).destroying(data));
-            case REVERT -> List.of(Effect.reverted(subject).destroying(data));
+            case REVERT -> withRollback(Effect.reverted(subject).destroying(data));
             case FORGET ->
                     List.of(
                             Effect.deleted(Affected.snapshot(volume.name(), target))
@@ -160,6 +170,22 @@ public record VolumeChange(
             case MOVE -> RsyncLosses.ofVolume(image, pool, volume).stream().toList();
             case CREATE, ATTACH, RESIZE, SNAPSHOT, COPY -> List.of();
         };
+    }
+
+    private List<Effect> withRollback(Effect restore) {
+        var effects = new ArrayList<Effect>();
+        rollback.ifPresent(later -> effects.addAll(later.effects(note -> offerCopy(note, later))));
+        effects.add(restore);
+        return effects;
+    }
+
+    private static Effect offerCopy(Effect note, Rollback rollback) {
+        var volume = rollback.need().volume();
+        var copy =
+                new VolumeRequest.Copy(
+                        volume, volume.pool(), rollback.copyName(), volume.location());
+        return note.because(Phrase.of("instances.later.copy.then"))
+                .withRemedy(Phrase.of("instances.later.copy.volume"), copy);
     }
 
     private static List<Effect> disruption(InstanceKey user, ClusterImage image) {
@@ -190,6 +216,27 @@ public record VolumeChange(
                         Phrase.verbatim(kind == Kind.DELETE ? "" : target),
                         new VolumeCommand(this).line(),
                         new Change(kind, pool, volume, target, path)));
+    }
+
+    @Override
+    public List<Remark> obstacles() {
+        return rollback.map(Rollback::obstacles).orElse(List.of());
+    }
+
+    @Override
+    public Optional<Phrase> acknowledgement() {
+        return rollback.flatMap(Rollback::acknowledgement);
+    }
+
+    @Override
+    public List<String> identities() {
+        return rollback.map(Rollback::identities).orElse(List.of());
+    }
+
+    @Override
+    public Outcome run(StepContext context, Progress progress) {
+        return rollback.flatMap(later -> later.recheck(this, context, progress))
+                .orElseGet(() -> StepPlan.super.run(context, progress));
     }
 
     /// Parses an instance reference of the form `PROJECT/NAME`.

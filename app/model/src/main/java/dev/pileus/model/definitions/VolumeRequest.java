@@ -14,6 +14,7 @@ import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.definitions.VolumeChange.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// A change of custom volumes.
 public sealed interface VolumeRequest extends PlanRequest {
@@ -61,7 +62,13 @@ public sealed interface VolumeRequest extends PlanRequest {
         public VolumeChange draft(PlanFacts facts) {
             var volume = VolumeChange.fresh(subject.project(), subject.name(), size, contentType);
             return new VolumeChange(
-                    Kind.CREATE, subject.pool(), volume, subject.location(), "", facts.commands());
+                    Kind.CREATE,
+                    subject.pool(),
+                    volume,
+                    subject.location(),
+                    "",
+                    facts.commands(),
+                    Optional.empty());
         }
     }
 
@@ -147,9 +154,10 @@ public sealed interface VolumeRequest extends PlanRequest {
         @Override
         public PlannedChange draft(PlanFacts facts) {
             var plan = change(Kind.REVERT, subject, snapshot, "", facts);
-            return LaterSnapshots.of(subject, snapshot, facts.image())
-                    .map(need -> RollbackPlan.of(need, plan, facts))
-                    .orElse(plan);
+            var need = LaterSnapshots.of(subject, snapshot, facts.image());
+            return need.isPresent() && plan instanceof VolumeChange restore
+                    ? restore.with(Rollback.of(need.get(), facts))
+                    : plan;
         }
     }
 
@@ -267,7 +275,13 @@ public sealed interface VolumeRequest extends PlanRequest {
         return VolumeListing.find(subject, facts)
                 .<PlannedChange>map(volume ->
                         new VolumeChange(
-                                kind, subject.pool(), volume, target, path, facts.commands()))
+                                kind,
+                                subject.pool(),
+                                volume,
+                                target,
+                                path,
+                                facts.commands(),
+                                Optional.empty()))
                 .orElseGet(() -> new MissingSubject(subject.name()));
     }
 }

@@ -13,11 +13,13 @@ import dev.pileus.model.change.Task;
 import dev.pileus.model.change.expected.ExpectedInstance;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.definitions.images.ImageRemotes;
 import dev.pileus.model.definitions.images.OciImages;
 import dev.pileus.model.forecast.StockCommand;
 import dev.pileus.model.forecast.StockCommands;
+import dev.pileus.model.instances.apart.ApartLaunch;
 import dev.pileus.model.instances.files.InstanceNameRule;
 import dev.pileus.model.instances.files.StartLog;
 import dev.pileus.model.resources.SharedConfig;
@@ -25,6 +27,7 @@ import dev.pileus.model.resources.edits.YamlDocument;
 import dev.pileus.model.resources.stored.StoredObjects;
 import dev.pileus.model.resources.stored.StoredValues;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,10 +39,22 @@ import java.util.TreeMap;
 /// Creates an instance from an image, from another instance or empty, and optionally starts it.
 ///
 /// @param target a member, or `@GROUP`; empty for automatic placement
+/// @param cautions the rules that the new instance breaks
 public record InstanceCreation(
-        String project, NewInstance wanted, String target, boolean starts, StockCommands commands)
+        String project,
+        NewInstance wanted,
+        String target,
+        boolean starts,
+        StockCommands commands,
+        List<Remark> cautions)
         implements StepPlan {
     private static final Duration TIMEOUT = Duration.ofHours(6);
+
+    /// Returns this creation with a caution for each rule that it breaks.
+    InstanceCreation cautioned(ClusterImage image) {
+        var broken = new ApartLaunch(image, project, wanted).cautions(target);
+        return new InstanceCreation(project, wanted, target, starts, commands, broken);
+    }
 
     /// Returns the request as YAML, omitting empty and default fields.
     public String yaml() {

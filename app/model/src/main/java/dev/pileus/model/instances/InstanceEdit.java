@@ -6,6 +6,7 @@ import dev.pileus.api.InstanceSnapshot.NewSnapshot;
 import dev.pileus.api.InstanceUpdate;
 import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.Effect;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlacementKeys;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
@@ -16,7 +17,10 @@ import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.change.readback.Reading;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.definitions.Rollback;
 import dev.pileus.model.forecast.StockCommands;
+import dev.pileus.model.instances.copies.CopyRequest;
+import dev.pileus.model.instances.copies.SnapshotCopy;
 import dev.pileus.model.resources.stored.Stored;
 import dev.pileus.model.resources.stored.StoredObjects;
 import dev.pileus.model.text.Phrase;
@@ -34,12 +38,14 @@ import java.util.Optional;
 ///
 /// @param name the new instance name, or the snapshot name
 /// @param volumes the dependent volumes that are restored or lose a snapshot too, as `POOL/NAME`
+/// @param rollback present if a restore is on a pool that must delete later snapshots for it
 public record InstanceEdit(
         Kind kind,
         List<InstanceKey> instances,
         String name,
         List<String> volumes,
-        StockCommands commands)
+        StockCommands commands,
+        Optional<Rollback> rollback)
         implements StepPlan {
     private static final Duration TIMEOUT = Duration.ofHours(1);
 
@@ -60,7 +66,7 @@ public record InstanceEdit(
                         .flatMap(key -> image.instance(key).stream())
                         .flatMap(instance -> DependentVolumes.of(instance).stream())
                         .toList();
-        return new InstanceEdit(kind, instances, name, volumes, commands);
+        return new InstanceEdit(kind, instances, name, volumes, commands, Optional.empty());
     }
 
     public enum Kind {
@@ -90,6 +96,11 @@ public record InstanceEdit(
         return Phrase.firstOf(instances.stream().map(InstanceKey::title).toList(), 3, ", ");
     }
 
+    /// Returns this restore with the later snapshots that are in its way.
+    public InstanceEdit with(Rollback later) {
+        return new InstanceEdit(kind, instances, name, volumes, commands, Optional.of(later));
+    }
+
     @Override
     public String key() {
         return kind.key();
@@ -106,6 +117,7 @@ public record InstanceEdit(
             return List.of();
         }
         var effects = new ArrayList<Effect>();
+        rollback.ifPresent(later -> effects.addAll(later.effects(note -> offerCopy(note, later))));
         for (var key : instances) {
             effects.add(loss(Affected.of(key)).destroying(key, image));
             if (kind == Kind.REVERT && image.instance(key).filter(Instance::isUp).isPresent()) {
@@ -125,6 +137,14 @@ public record InstanceEdit(
                 Remark.danger(
                         key() + "dependent", name, String.join(", ", volumes), volumes.size());
         return volumes.isEmpty() ? loss : loss.withGrounds(List.of(caution));
+    }
+
+    private Effect offerCopy(Effect note, Rollback rollback) {
+        var member = rollback.need().volume().location();
+        var copy = new SnapshotCopy(name, rollback.copyName(), member, rollback.later().devices());
+        return note.withRemedy(
+                Phrase.of("instances.later.copy.instance"),
+                new CopyRequest.FromSnapshot(instances.getFirst(), copy, false));
     }
 
     @Override
@@ -149,6 +169,27 @@ public record InstanceEdit(
                                 command(instance),
                                 new Edit(kind, instance, name, volumes)))
                 .toList();
+    }
+
+    @Override
+    public List<Remark> obstacles() {
+        return rollback.map(Rollback::obstacles).orElse(List.of());
+    }
+
+    @Override
+    public Optional<Phrase> acknowledgement() {
+        return rollback.flatMap(Rollback::acknowledgement);
+    }
+
+    @Override
+    public List<String> identities() {
+        return rollback.map(Rollback::identities).orElse(List.of());
+    }
+
+    @Override
+    public Outcome run(StepContext context, Progress progress) {
+        return rollback.flatMap(later -> later.recheck(this, context, progress))
+                .orElseGet(() -> StepPlan.super.run(context, progress));
     }
 
     /// Returns the equivalent stock command. LXD and Incus name the snapshot commands differently.

@@ -16,7 +16,7 @@ import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.definitions.LaterSnapshots;
-import dev.pileus.model.definitions.RollbackPlan;
+import dev.pileus.model.definitions.Rollback;
 import dev.pileus.model.definitions.SnapshotTime;
 import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.instances.PowerChange.Power;
@@ -64,7 +64,7 @@ public sealed interface InstanceRequest extends PlanRequest {
 
         @Override
         public PlannedChange draft(PlanFacts facts) {
-            var plan = CautionedCreation.of(creation(facts), facts.image());
+            var plan = creation(facts).cautioned(facts.image());
             return new InstanceRefusals(facts.image())
                     .ofDisk(target, instance.devices())
                     .map(reason -> RefusedPlan.of(plan, reason))
@@ -75,7 +75,8 @@ public sealed interface InstanceRequest extends PlanRequest {
         public InstanceCreation creation(PlanFacts facts) {
             var member = new ApartLaunch(facts.image(), project, instance).target(target);
             var wanted = Twins.ofCopy(instance, project, starts, facts.image());
-            return new InstanceCreation(project, wanted, member, starts, facts.commands());
+            return new InstanceCreation(
+                    project, wanted, member, starts, facts.commands(), List.of());
         }
     }
 
@@ -318,14 +319,13 @@ public sealed interface InstanceRequest extends PlanRequest {
                             snapshot,
                             image,
                             facts.commands());
-            var checked =
-                    new InstanceRefusals(image)
-                            .ofDisks(subject())
-                            .map(reason -> RefusedPlan.of(plan, reason))
-                            .orElse(plan);
+            var refusal = new InstanceRefusals(image).ofDisks(subject());
+            if (refusal.isPresent()) {
+                return RefusedPlan.of(plan, refusal.get());
+            }
             return LaterSnapshots.of(instance, snapshot, image)
-                    .map(need -> RollbackPlan.of(need, checked, facts))
-                    .orElse(checked);
+                    .map(need -> plan.with(Rollback.of(need, facts)))
+                    .orElse(plan);
         }
     }
 

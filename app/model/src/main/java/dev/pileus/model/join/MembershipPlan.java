@@ -1,7 +1,6 @@
 package dev.pileus.model.join;
 
 import dev.pileus.model.change.Affected;
-import dev.pileus.model.change.Affecting;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet;
@@ -46,7 +45,7 @@ public record MembershipPlan(
         Optional<JoinRun> work,
         List<Step> steps,
         boolean resumes)
-        implements StepPlan, Affecting {
+        implements StepPlan {
 
     public MembershipPlan {
         checks = checks.stream().distinct().sorted(Comparator.comparing(JoinCheck::level)).toList();

@@ -3,7 +3,6 @@ package dev.pileus.model.planfile;
 import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.Outcome;
-import dev.pileus.model.change.PlanEffects;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Progress;
@@ -68,7 +67,7 @@ public record ReopenedPlan(
 
     @Override
     public List<Effect> effects(ClusterImage image) {
-        return PlanEffects.of(current, image);
+        return current.effects(image);
     }
 
     @Override

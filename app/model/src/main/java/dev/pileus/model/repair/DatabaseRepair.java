@@ -4,7 +4,6 @@ import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Product;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
-import dev.pileus.model.change.Affecting;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlannedChange.Progress;
@@ -236,7 +235,7 @@ public record DatabaseRepair(
             List<List<DatabaseMember>> configurations,
             Function<List<DatabaseMember>, Probes> prober,
             List<Effect> ofRepair)
-            implements Task, Affecting {
+            implements Task {
         @Override
         public List<Effect> effects(ClusterImage image) {
             return ofRepair;

@@ -13,13 +13,13 @@ import dev.pileus.model.change.Sources;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Subject;
-import dev.pileus.model.definitions.DefinitionDeletion;
 import dev.pileus.model.definitions.DefinitionPlan;
 import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.definitions.DiskReview;
 import dev.pileus.model.definitions.ProfileOrProject;
 import dev.pileus.model.join.check.NewPoolDisks;
 import dev.pileus.model.resources.BridgeSubnets;
+import dev.pileus.model.resources.edits.ResourceDeletion;
 import dev.pileus.model.resources.edits.ResourceRequest;
 import java.util.List;
 import java.util.Map;
@@ -163,7 +163,8 @@ public sealed interface DefinitionChange extends PlanRequest {
         @Override
         public PlannedChange draft(PlanFacts facts) {
             var plan =
-                    DefinitionDeletion.of(entities, facts.image().definitions(), facts.commands());
+                    ResourceDeletion.ofEntities(
+                            entities, facts.image().definitions(), facts.commands());
             return AbsentMembers.deletion(plan, entities, facts.image());
         }
 

@@ -1,6 +1,5 @@
 package dev.pileus.model.transfer;
 
-import dev.pileus.model.change.Affecting;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanRunner;
@@ -30,7 +29,7 @@ public record TransferPlan(
         List<Remark> cautions,
         List<Phrase> losses,
         List<Effect> stated)
-        implements CrossClusterPlan, Affecting {
+        implements CrossClusterPlan {
     public TransferPlan {
         obstacles = List.copyOf(obstacles);
         cautions = List.copyOf(cautions);

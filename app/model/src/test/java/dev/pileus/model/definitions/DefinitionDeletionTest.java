@@ -7,6 +7,7 @@ import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.forecast.StockCommands;
+import dev.pileus.model.resources.edits.ResourceDeletion;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.List;
@@ -21,7 +22,7 @@ class DefinitionDeletionTest {
                         .image()
                         .definitions();
         var plan =
-                DefinitionDeletion.of(
+                ResourceDeletion.ofEntities(
                         List.of(new Entity.Group("shop")),
                         now,
                         new StockCommands(Product.INCUS, ""));

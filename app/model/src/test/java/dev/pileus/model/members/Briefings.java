@@ -3,7 +3,6 @@ package dev.pileus.model.members;
 import dev.pileus.model.change.Briefing;
 import dev.pileus.model.change.EffectTexts;
 import dev.pileus.model.change.PlanBriefings;
-import dev.pileus.model.change.PlanEffects;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.text.Language;
@@ -23,7 +22,7 @@ public final class Briefings {
 
     /// Returns the line of each effect as `KIND statement reason`.
     public static List<String> effects(PlannedChange plan, ClusterImage image) {
-        return EffectTexts.lines(PlanEffects.of(plan, image)).stream()
+        return EffectTexts.lines(plan.effects(image)).stream()
                 .map(line ->
                         line.kind().orElseThrow() + " " + line.remark().sentences().in(ENGLISH))
                 .toList();

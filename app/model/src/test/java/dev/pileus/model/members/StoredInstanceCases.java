@@ -52,7 +52,7 @@ record StoredInstanceCases(StoredSession session, LiveRequests console, ServerAp
                         false,
                         "",
                         false);
-        session.run(new InstanceCreation("default", wanted, "m1", true, COMMANDS));
+        session.run(new InstanceCreation("default", wanted, "m1", true, COMMANDS, List.of()));
         editInstance(InstanceEdit.Kind.SNAPSHOT, "s1");
         var subject = new Entity.Instance("default", "web");
         var present = server.instances().get("default", "web").value();
@@ -80,7 +80,8 @@ record StoredInstanceCases(StoredSession session, LiveRequests console, ServerAp
     }
 
     private void editInstance(InstanceEdit.Kind kind, String name) {
-        session.run(new InstanceEdit(kind, List.of(WEB), name, List.of(), COMMANDS));
+        session.run(
+                new InstanceEdit(kind, List.of(WEB), name, List.of(), COMMANDS, Optional.empty()));
     }
 
     private void volumes() {
@@ -103,7 +104,8 @@ record StoredInstanceCases(StoredSession session, LiveRequests console, ServerAp
                             volume,
                             words[1],
                             words[2],
-                            COMMANDS));
+                            COMMANDS,
+                            Optional.empty()));
         }
         server.volumes()
                 .delete("fast", VolumeChange.fresh("default", "copy", "", "filesystem").on("m1"));

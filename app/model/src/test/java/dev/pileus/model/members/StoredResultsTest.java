@@ -15,7 +15,6 @@ import dev.pileus.model.change.readback.ResultReport;
 import dev.pileus.model.change.readback.ResultReport.Verdict;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.definitions.DefinitionDeletion;
 import dev.pileus.model.definitions.DefinitionPlan;
 import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.definitions.DiskReview;
@@ -24,15 +23,18 @@ import dev.pileus.model.definitions.warnings.WarningChange;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.instances.InstanceEdit;
 import dev.pileus.model.members.maintenance.Script;
+import dev.pileus.model.resources.KindReview;
 import dev.pileus.model.resources.edits.ConfigChange;
 import dev.pileus.model.resources.edits.ConfigSave;
 import dev.pileus.model.resources.edits.ConfigWrite;
+import dev.pileus.model.resources.edits.ResourceDeletion;
 import dev.pileus.model.settings.SettingChange;
 import dev.pileus.model.settings.SettingsPlan;
 import dev.pileus.model.settings.access.ClientRevocation;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -144,7 +146,11 @@ class StoredResultsTest implements PlannedChange.Progress {
     void aDeletedObjectThatRemainsDiffers() {
         script.answers("/1.0/networks/eth1", json("{'name':'eth1','managed':true}"));
         var plan =
-                new DefinitionDeletion(Map.of(new Entity.Network("default", "eth1"), 0), COMMANDS);
+                new ResourceDeletion(
+                        Map.of(new Entity.Network("default", "eth1"), 0),
+                        COMMANDS,
+                        KindReview.NONE,
+                        List.of());
         assertThat(said(Verdict.DIFFERS, plan)).contains("eth1 still exists.");
 
         script.forgets("/1.0/networks/eth1")
@@ -157,7 +163,12 @@ class StoredResultsTest implements PlannedChange.Progress {
         var path = "/1.0/instances/web/snapshots";
         var plan =
                 new InstanceEdit(
-                        InstanceEdit.Kind.SNAPSHOT, List.of(WEB), "s1", List.of(), COMMANDS);
+                        InstanceEdit.Kind.SNAPSHOT,
+                        List.of(WEB),
+                        "s1",
+                        List.of(),
+                        COMMANDS,
+                        Optional.empty());
         script.answers("POST " + path, "{}").answers("GET " + path, "[]");
         assertThat(said(Verdict.DIFFERS, plan)).contains("web/s1 does not exist.");
 
@@ -182,7 +193,8 @@ class StoredResultsTest implements PlannedChange.Progress {
                                         volume,
                                         "default/web",
                                         "",
-                                        COMMANDS)))
+                                        COMMANDS,
+                                        Optional.empty())))
                 .contains("The disk data of web still exists.");
     }
 

@@ -8,7 +8,6 @@ import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.LiveRequests;
 import dev.pileus.model.change.PlanCase;
-import dev.pileus.model.change.PlanEffects;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.PlanRunner;
@@ -162,7 +161,7 @@ class BusyDataIT {
     private static void export(Sources sources, PlanRequest request) throws InterruptedException {
         var facts = read(sources, request);
         var plan = Planner.plan(request, facts);
-        assertThat(PlanEffects.of(plan, facts.image()))
+        assertThat(plan.effects(facts.image()))
                 .map(Effect::kind)
                 .containsExactly(Effect.Kind.RESTARTS);
         var runner = PlanRunner.of(sources.connection());

@@ -11,9 +11,9 @@ import dev.pileus.model.change.StepContext;
 import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Subject;
-import dev.pileus.model.definitions.DefinitionDeletion;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.members.maintenance.Script;
+import dev.pileus.model.resources.edits.ResourceDeletion;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -49,7 +49,7 @@ class ResourceKindsTest {
             script.answers(path, "{}");
             rewrite(kind, entity, client);
             for (var step :
-                    DefinitionDeletion.of(List.of(entity), ClusterDefinitions.NONE, COMMANDS)
+                    ResourceDeletion.ofEntities(List.of(entity), ClusterDefinitions.NONE, COMMANDS)
                             .steps()) {
                 step.task().run(StepContext.detached(client));
             }

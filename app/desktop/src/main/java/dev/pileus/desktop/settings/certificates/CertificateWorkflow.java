@@ -11,7 +11,6 @@ import dev.pileus.desktop.wizards.WizardWorkflow.WizardError;
 import dev.pileus.model.archives.TypedPath;
 import dev.pileus.model.change.Briefing;
 import dev.pileus.model.change.Consent;
-import dev.pileus.model.change.PlanEffects;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlannedChange;
@@ -199,7 +198,7 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
 
     /// Returns what the replacement does to other clients. The checks stand for the plan's remarks.
     Briefing effects(Page.Check page, Messages messages) {
-        return Briefing.of(PlanEffects.of(preview(page), image()), List.of(), messages);
+        return Briefing.of(preview(page).effects(image()), List.of(), messages);
     }
 
     private PlannedChange preview(Page.Check page) {

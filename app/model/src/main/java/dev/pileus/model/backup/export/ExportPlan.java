@@ -5,7 +5,6 @@ import dev.pileus.model.archives.ArchiveExport;
 import dev.pileus.model.archives.ExportFile;
 import dev.pileus.model.backup.run.LiveExport;
 import dev.pileus.model.change.Affected;
-import dev.pileus.model.change.Affecting;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.StepContext;
@@ -37,7 +36,7 @@ public record ExportPlan(
         boolean replaces,
         StockCommands commands,
         Optional<LiveExport> live)
-        implements StepPlan, Affecting {
+        implements StepPlan {
     private static final Map<String, String> COMPRESSIONS =
             Map.of(
                     "tar", "none", "gz", "gzip", "tgz", "gzip", "xz", "xz", "zst", "zstd", "bz2",
@@ -80,11 +79,6 @@ public record ExportPlan(
     @Override
     public boolean isNoticed() {
         return live.filter(export -> !export.interruptions().isEmpty()).isPresent();
-    }
-
-    @Override
-    public boolean isDestructive() {
-        return replaces;
     }
 
     @Override

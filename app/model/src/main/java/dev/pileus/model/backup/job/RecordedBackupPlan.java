@@ -4,7 +4,6 @@ import dev.pileus.model.backup.retention.Retention;
 import dev.pileus.model.backup.retention.RetentionDecision;
 import dev.pileus.model.backup.run.BackupPlan;
 import dev.pileus.model.backup.store.StoredBackup;
-import dev.pileus.model.change.Affecting;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet;
@@ -31,7 +30,7 @@ public record RecordedBackupPlan(
         Retention retention,
         List<RetentionDecision> forecast,
         Supplier<RunRecorder> recording)
-        implements PlannedChange, Affecting {
+        implements PlannedChange {
     /// Returns this plan for a run whose recording has begun.
     RecordedBackupPlan recordedBy(RunRecorder begun) {
         return new RecordedBackupPlan(backup, retention, forecast, () -> begun);

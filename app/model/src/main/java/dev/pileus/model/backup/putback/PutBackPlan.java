@@ -6,7 +6,6 @@ import dev.pileus.model.backup.files.ArchivedFile;
 import dev.pileus.model.backup.putback.FileComparison.Action;
 import dev.pileus.model.backup.putback.FileComparison.Change;
 import dev.pileus.model.change.Affected;
-import dev.pileus.model.change.Affecting;
 import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.PlanSheet;
@@ -30,7 +29,7 @@ import java.util.stream.Stream;
 /// @param target empty if the instance is gone
 record PutBackPlan(
         PutBackRequest request, PutBackTask task, Optional<DataIdentity> target, boolean running)
-        implements StepPlan, Affecting {
+        implements StepPlan {
     private static final int ROWS = 500;
     private static final int NAMED = 5;
 

@@ -9,7 +9,6 @@ import dev.pileus.model.archives.twins.Twins;
 import dev.pileus.model.backup.store.BackupItem;
 import dev.pileus.model.backup.store.BackupVerifier;
 import dev.pileus.model.backup.store.StoredBackup;
-import dev.pileus.model.change.Affecting;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.PlacementKeys;
 import dev.pileus.model.change.StepContext;
@@ -39,7 +38,7 @@ record ArchiveTask(
         RestoreJournal journal,
         List<Postcondition> postconditions,
         List<ClusterGroup> groups)
-        implements Task, Expecting, Affecting {
+        implements Task, Expecting {
     /// The progress (0 to 1) at which the checksum is known.
     private static final double VERIFIED = 0.15;
 

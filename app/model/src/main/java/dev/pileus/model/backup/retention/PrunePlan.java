@@ -1,6 +1,5 @@
 package dev.pileus.model.backup.retention;
 
-import dev.pileus.model.change.Affecting;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet;
@@ -27,7 +26,7 @@ import java.util.stream.Stream;
 ///
 /// @param unfinished whether an earlier deletion has not yet freed its room
 public record PrunePlan(Retention retention, List<RetentionDecision> shown, boolean unfinished)
-        implements PlannedChange, Affecting {
+        implements PlannedChange {
     public PrunePlan {
         shown = List.copyOf(shown);
     }

@@ -2,7 +2,6 @@ package dev.pileus.model.balance.moves;
 
 import dev.pileus.model.balance.moves.BalanceRequest.Move;
 import dev.pileus.model.balance.moves.MoveForecast.Result;
-import dev.pileus.model.change.Affecting;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanSheet;
@@ -88,7 +87,7 @@ record BalancePlan(List<CheckedMove> moves, List<Remark> obstacles, List<Remark>
     /// @param awaited the earlier moves of replicas that must be ready before this one stops
     record CheckedMove(
             Move move, Step planned, boolean runs, boolean interrupts, List<Move> awaited)
-            implements Task, Expecting, Stopping, Affecting {
+            implements Task, Expecting, Stopping {
 
         @Override
         public List<Effect> effects(ClusterImage image) {

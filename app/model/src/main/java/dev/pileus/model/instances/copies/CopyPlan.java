@@ -1,6 +1,5 @@
 package dev.pileus.model.instances.copies;
 
-import dev.pileus.model.change.Affecting;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.ClusterImage;
@@ -20,7 +19,7 @@ public record CopyPlan(
         List<Remark> obstacles,
         Optional<Phrase> acknowledgement,
         List<Effect> stated)
-        implements StepPlan, Affecting {
+        implements StepPlan {
     public CopyPlan {
         arguments = List.copyOf(arguments);
         steps = List.copyOf(steps);

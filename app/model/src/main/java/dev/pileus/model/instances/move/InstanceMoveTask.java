@@ -1,7 +1,6 @@
 package dev.pileus.model.instances.move;
 
 import dev.pileus.model.change.Affected;
-import dev.pileus.model.change.Affecting;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.Task;
@@ -26,7 +25,7 @@ import java.util.Set;
 ///
 /// @param cautions those of the plan, whose announced losses are no differences
 record InstanceMoveTask(Move move, List<Remark> cautions)
-        implements Task, Expecting, Stopping, Affecting, MoveRisks.Source {
+        implements Task, Expecting, Stopping, MoveRisks.Source {
 
     @Override
     public List<Effect> effects(ClusterImage image) {

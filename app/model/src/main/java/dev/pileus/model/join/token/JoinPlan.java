@@ -3,7 +3,6 @@ package dev.pileus.model.join.token;
 import dev.pileus.api.Certificate;
 import dev.pileus.client.ClientException;
 import dev.pileus.model.change.Affected;
-import dev.pileus.model.change.Affecting;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.MicroCloud;
 import dev.pileus.model.change.StepContext;
@@ -34,7 +33,7 @@ import java.util.function.Consumer;
 /// @param name the name of the new member
 /// @param clears whether the server loses what it holds
 record JoinPlan(String key, String name, Task task, List<Remark> obstacles, boolean clears)
-        implements StepPlan, Affecting {
+        implements StepPlan {
     /// Plans to issue a join token and to store the new member's failure domain and groups. An
     /// older token for the same name becomes invalid.
     static JoinPlan invite(

@@ -16,6 +16,7 @@ import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.settings.certificates.CertificateChange;
+import dev.pileus.model.settings.certificates.CertificateChange.SavedPins;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -23,9 +24,7 @@ import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.IdentityException;
 import dev.pileus.trust.IdentityFiles;
-import java.io.IOException;
 import java.nio.file.Path;
-import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,12 +39,6 @@ public record ClusterCertificateRequest(String fingerprint, Optional<IdentityFil
 
     public ClusterCertificateRequest {
         var _ = new Fingerprint(fingerprint);
-    }
-
-    /// Pins a new certificate in the saved connections.
-    @FunctionalInterface
-    public interface SavedPins {
-        void replace(Fingerprint before, List<X509Certificate> chain) throws IOException;
     }
 
     /// Reads a pair, and returns the request to install it from any working directory.
@@ -107,13 +100,13 @@ public record ClusterCertificateRequest(String fingerprint, Optional<IdentityFil
         }
         var before = Fingerprint.parse(server.environment().certificateFingerprint());
         var commands = new StockCommands(server.product(), facts.remote());
-        return new CertificatePlan(
-                CertificateChange.of(before, loaded.pair(), facts.image(), loaded.client()),
+        var command =
                 files.map(pair ->
                                 commands.updateCertificate(
                                         pair.certificate().toString(), pair.key().toString()))
-                        .orElse(""),
-                loaded.pins());
+                        .orElse("");
+        return CertificateChange.of(
+                before, loaded.pair(), facts.image(), loaded.client(), loaded.pins(), command);
     }
 
     @Override

@@ -3,7 +3,6 @@ package dev.pileus.model.repair.wayout;
 import dev.pileus.api.Product;
 import dev.pileus.base.ShellWords;
 import dev.pileus.model.change.Affected;
-import dev.pileus.model.change.Affecting;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.MicroCloud;
 import dev.pileus.model.cluster.ClusterImage;
@@ -26,7 +25,7 @@ import java.util.stream.Stream;
 
 /// Ends an update's wait for dead members, by giving their rows the version of the others. They
 /// stay members, with their instances, and refuse to start until they have that version too.
-record UpdateContinuationPlan(HostRepairSteps shared) implements WayOutPlan, Affecting {
+record UpdateContinuationPlan(HostRepairSteps shared) implements WayOutPlan {
 
     /// Offers the way only if no member that is waited for shows a sign of life, to this computer
     /// or to a waiting host.

@@ -7,10 +7,12 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
+import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.forecast.StockCommands;
+import dev.pileus.model.resources.EntityKind;
 import dev.pileus.model.resources.KindReview;
 import dev.pileus.model.resources.ResourceKind;
 import dev.pileus.model.resources.ResourceKinds;
@@ -64,6 +66,32 @@ public record ResourceDeletion(
                                         : KindReview.of(one, Optional.empty(), image))
                         .reduce(KindReview.NONE, KindReview::and);
         return new ResourceDeletion(users, commands, review, left);
+    }
+
+    /// Plans the deletion of pools, networks, images, profiles or projects, which has no undo.
+    /// Omits those already deleted, unless all are.
+    public static ResourceDeletion ofEntities(
+            List<Entity> entities, ClusterDefinitions now, StockCommands commands) {
+        var users = new HashMap<Subject, Integer>();
+        for (var entity : entities) {
+            if (ResourceKinds.of(entity).orElse(null) instanceof EntityKind<?, ?, ?> kind) {
+                usersOfEntity(kind, entity, now).ifPresent(count -> users.put(entity, count));
+            } else {
+                users.put(entity, 0); // an unknown kind stays in the plan as its obstacle
+            }
+        }
+        if (users.isEmpty()) {
+            entities.forEach(entity -> users.put(entity, 0));
+        }
+        return new ResourceDeletion(users, commands, KindReview.NONE, List.of());
+    }
+
+    private static <T> Optional<Integer> usersOfEntity(
+            EntityKind<?, T, ?> kind, Entity entity, ClusterDefinitions now) {
+        return kind.in(now).stream()
+                .filter(resource -> kind.subject(resource).equals(entity))
+                .findFirst()
+                .map(resource -> kind.usedBy(resource).size());
     }
 
     private static <T> Optional<ResourceCreation.Item> item(

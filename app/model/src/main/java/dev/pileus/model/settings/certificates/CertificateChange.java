@@ -1,6 +1,8 @@
 package dev.pileus.model.settings.certificates;
 
 import dev.pileus.model.change.Effect;
+import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.Task;
@@ -15,23 +17,29 @@ import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.Fingerprint;
+import java.io.IOException;
+import java.security.cert.X509Certificate;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// The plan that replaces the cluster certificate. A failed certificate check blocks the plan; a
-/// doubtful one only adds a caution.
+/// Replaces the cluster certificate, and then pins it in the saved connections. A failed
+/// certificate check blocks the plan; a doubtful one only adds a caution.
 ///
 /// @param before the fingerprint of the current cluster certificate
+/// @param command the stock client's equivalent; empty if the pair is not in files
 public record CertificateChange(
         Fingerprint before,
         ClientIdentity next,
         List<MemberImage> members,
         List<CertificateCheck> checks,
-        Client client)
+        Client client,
+        SavedPins pins,
+        String command)
         implements StepPlan {
     public CertificateChange {
         members = List.copyOf(members);
@@ -49,10 +57,21 @@ public record CertificateChange(
             Consumer<Set<Fingerprint>> expect,
             Consumer<Map<String, Presented>> presented) {}
 
+    /// Pins a new certificate in the saved connections.
+    @FunctionalInterface
+    public interface SavedPins {
+        void replace(Fingerprint before, List<X509Certificate> chain) throws IOException;
+    }
+
     public static CertificateChange of(
-            Fingerprint before, ClientIdentity next, ClusterImage image, Client client) {
+            Fingerprint before,
+            ClientIdentity next,
+            ClusterImage image,
+            Client client,
+            SavedPins pins,
+            String command) {
         var checks = CertificateCheck.of(next.certificate(), image, client.time().instant());
-        return new CertificateChange(before, next, image.members(), checks, client);
+        return new CertificateChange(before, next, image.members(), checks, client, pins, command);
     }
 
     @Override
@@ -68,7 +87,12 @@ public record CertificateChange(
     @Override
     public List<Step> steps() {
         return List.of(
-                new Step(before.shortForm(), text("step"), text("effect"), "", new Replace(this)));
+                new Step(
+                        before.shortForm(),
+                        text("step"),
+                        text("effect"),
+                        command,
+                        new Replace(this)));
     }
 
     /// A client that trusts the issuer of the new certificate keeps its access.
@@ -93,7 +117,52 @@ public record CertificateChange(
 
     @Override
     public List<Remark> cautions() {
-        return having(CertificateCheck.Verdict.DOUBTFUL).map(CertificateChange::caution).toList();
+        var cautions =
+                new ArrayList<>(
+                        having(CertificateCheck.Verdict.DOUBTFUL)
+                                .map(CertificateChange::caution)
+                                .toList());
+        if (isInstalled()) {
+            cautions.add(Remark.caution("certificate.plan.installed"));
+        }
+        return cautions;
+    }
+
+    /// Returns the whole chain in its order, of which the request names only the first certificate.
+    @Override
+    public List<String> identities() {
+        var chain = next.chain().stream().map(Fingerprint::of).map(Fingerprint::hex);
+        return List.of(String.join(" ", chain.toList()));
+    }
+
+    /// Pins a certificate that the cluster has accepted, even if not every member presents it.
+    @Override
+    public Outcome run(StepContext context, Progress progress) {
+        var outcome = StepPlan.super.run(context, progress);
+        if (!outcome.isDone() || isInstalled()) {
+            return outcome;
+        }
+        var remarks = new ArrayList<>(outcome.remarks());
+        try {
+            pins.replace(before, next.chain());
+        } catch (IOException unwritable) {
+            remarks.add(
+                    new Remark(
+                            Tone.CAUTION,
+                            Phrase.of("certificate.unsaved", ErrorTexts.of(unwritable)),
+                            Phrase.of(
+                                    "certificate.unsaved.detail", next.fingerprint().shortForm())));
+        }
+        remarks.add(
+                new Remark(
+                        Tone.NEUTRAL,
+                        Phrase.of("certificate.plan.clients"),
+                        Phrase.of("certificate.plan.clients.detail", next.fingerprint().hex())));
+        return new Outcome(true, remarks, outcome.states(), outcome.followUp());
+    }
+
+    private boolean isInstalled() {
+        return before.equals(next.fingerprint());
     }
 
     private Stream<CertificateCheck> having(CertificateCheck.Verdict verdict) {

@@ -8,7 +8,6 @@ import dev.pileus.api.Project;
 import dev.pileus.api.StoragePool;
 import dev.pileus.model.backup.store.BackupOmission;
 import dev.pileus.model.change.Outcome;
-import dev.pileus.model.change.PlanEffects;
 import dev.pileus.model.change.Planner;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.Step;
@@ -69,7 +68,7 @@ class RestorePlannerTest extends RestoreScene {
     void namesAClusterGroupThatIsGone() {
         backup.add(WEB.with("volatile.cluster.group", "gpu")).add(Guest.running("free").on("m1"));
 
-        assertThat(PlanEffects.of(plan(), scene.image()))
+        assertThat(plan().effects(scene.image()))
                 .map(effect ->
                         effect.subject().name() + ": " + ENGLISH.text(effect.cause().reason()))
                 .containsExactly("web: The group gpu does not exist here.");

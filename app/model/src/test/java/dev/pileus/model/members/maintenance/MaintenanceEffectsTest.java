@@ -9,7 +9,6 @@ import dev.pileus.model.balance.moves.BalanceRequest.Reason;
 import dev.pileus.model.change.Briefing;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.PlanBriefings;
-import dev.pileus.model.change.PlanEffects;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.Planner;
@@ -162,7 +161,7 @@ class MaintenanceEffectsTest {
 
         var briefing = Briefings.of(plan, image);
 
-        assertThat(PlanEffects.of(plan, image)).isNotEmpty();
+        assertThat(plan.effects(image)).isNotEmpty();
         assertThat(ENGLISH.text(briefing.headline())).isEqualTo("This plan cannot run now.");
         assertThat(briefing.lines()).map(Briefing.Line::remark).isEqualTo(plan.obstacles());
     }

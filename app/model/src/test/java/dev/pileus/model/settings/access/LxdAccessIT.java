@@ -53,7 +53,9 @@ class LxdAccessIT {
                             Fingerprint.parse(cluster.fingerprint()),
                             next,
                             console.image(),
-                            new CertificateChange.Client(time, _ -> {}, presented::putAll)));
+                            new CertificateChange.Client(time, _ -> {}, presented::putAll),
+                            (_, _) -> {},
+                            ""));
             assertThat(presented).isEqualTo(Map.of("m1", Presented.NEW, "m2", Presented.NEW));
             assertThat(cluster.fingerprint()).isEqualTo(next.fingerprint().hex());
 
