@@ -14,7 +14,7 @@ import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.instances.InstanceCreation;
+import dev.pileus.model.instances.files.InstanceNameRule;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.List;
@@ -157,7 +157,7 @@ final class ImportWorkflow extends FormWorkflow {
                     ? Note.NONE
                     : Note.danger("definitions.pool.name.bad");
         }
-        if (!InstanceCreation.isName(wanted)) {
+        if (!InstanceNameRule.accepts(wanted)) {
             return Note.danger("instances.name.bad");
         }
         return image.instance(new InstanceKey(project.get(), wanted)).isPresent()

@@ -15,10 +15,10 @@ import dev.pileus.model.change.Right;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Subject;
-import dev.pileus.model.instances.InstanceCreation;
 import dev.pileus.model.instances.InstanceEdit;
 import dev.pileus.model.instances.InstanceRequest;
 import dev.pileus.model.instances.PowerChange.Power;
+import dev.pileus.model.instances.files.InstanceNameRule;
 import dev.pileus.model.instances.forms.TagRequest;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
@@ -232,7 +232,7 @@ public final class InstanceActions {
     }
 
     private Optional<Phrase> checkNewName(InstanceKey instance, String name) {
-        if (!InstanceCreation.isName(name)) {
+        if (!InstanceNameRule.accepts(name)) {
             return Optional.of(Phrase.of("instances.name.bad"));
         }
         return context.image()

@@ -19,7 +19,6 @@ import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.forecast.VolumeMove;
-import dev.pileus.model.instances.move.RsyncLosses;
 import dev.pileus.model.resources.stored.Stored;
 import dev.pileus.model.resources.stored.StoredObjects;
 import dev.pileus.model.resources.stored.StoredValues;

@@ -20,7 +20,6 @@ import dev.pileus.model.definitions.images.OciImages;
 import dev.pileus.model.forecast.StockCommand;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.instances.apart.ApartLaunch;
-import dev.pileus.model.instances.files.InstanceNameRule;
 import dev.pileus.model.instances.files.StartLog;
 import dev.pileus.model.resources.SharedConfig;
 import dev.pileus.model.resources.edits.YamlDocument;
@@ -170,11 +169,6 @@ public record InstanceCreation(
 
     private InstanceKey instance() {
         return new InstanceKey(project, wanted.name());
-    }
-
-    /// Returns whether servers accept a name for an instance.
-    public static boolean isName(String name) {
-        return InstanceNameRule.accepts(name);
     }
 
     @Override

@@ -6,7 +6,7 @@ import dev.pileus.model.change.Effect.Kind;
 import dev.pileus.model.change.MicroCloud;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.state.OwnWork;
-import dev.pileus.model.instances.move.RsyncLosses;
+import dev.pileus.model.definitions.RsyncLosses;
 import dev.pileus.model.join.check.ClusterChecks;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;

@@ -13,7 +13,7 @@ import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.state.Availability;
 import dev.pileus.model.cluster.state.MeasuredUsage;
 import dev.pileus.model.cluster.ties.RootDisks;
-import dev.pileus.model.instances.move.RsyncLosses;
+import dev.pileus.model.definitions.RsyncLosses;
 import dev.pileus.model.resources.stored.StoredObjects;
 import dev.pileus.model.text.Remark;
 import java.util.List;

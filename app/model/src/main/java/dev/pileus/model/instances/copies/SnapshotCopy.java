@@ -11,8 +11,8 @@ import dev.pileus.model.archives.twins.Twins;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.instances.InstanceCreation;
 import dev.pileus.model.instances.apart.ApartLaunch;
+import dev.pileus.model.instances.files.InstanceNameRule;
 import dev.pileus.model.resources.stored.StoredObjects;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +49,7 @@ public record SnapshotCopy(
                         .project(instance.project());
         return draft.complete(found -> {
             draft.requireInService(target);
-            draft.refuseIf(!InstanceCreation.isName(name), "instances.name.bad");
+            draft.refuseIf(!InstanceNameRule.accepts(name), "instances.name.bad");
             draft.refuseIf(cluster.instance(copy).isPresent(), "instances.name.taken", name);
             draft.refuseAny(
                     DeviceFilters.names(devices, DeviceFilters::isDependent), "copies.dependent");

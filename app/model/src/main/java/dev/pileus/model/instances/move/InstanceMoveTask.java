@@ -11,6 +11,7 @@ import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.state.ShutdownLimit;
 import dev.pileus.model.cluster.state.ShutdownLimit.Stopping;
+import dev.pileus.model.definitions.RsyncLosses;
 import dev.pileus.model.forecast.start.StartRisk;
 import dev.pileus.model.instances.move.InstanceMove.Manner;
 import dev.pileus.model.instances.move.InstanceMove.Move;

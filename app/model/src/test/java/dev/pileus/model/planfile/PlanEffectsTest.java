@@ -1,8 +1,13 @@
-package dev.pileus.model.change;
+package dev.pileus.model.planfile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.backup.export.ExportRequest;
+import dev.pileus.model.change.DataIdentity;
+import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanRequest;
+import dev.pileus.model.change.Planner;
+import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.state.OwnWork;

@@ -1,4 +1,4 @@
-package dev.pileus.model.instances.move;
+package dev.pileus.model.definitions;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.StoragePool;
