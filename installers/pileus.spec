@@ -11,7 +11,7 @@ Summary: Desktop console for LXD and Incus clusters
 License: Apache-2.0
 AutoReqProv: no
 Requires: gtk3, libglvnd-glx, libXxf86vm, libXtst, pango, freetype, fontconfig
-Recommends: lxc, busybox, google-noto-sans-cjk-fonts
+Recommends: lxc, busybox, google-noto-sans-cjk-fonts, openssh-clients
 Suggests: restic
 
 %description

@@ -14,6 +14,7 @@ import dev.pileus.model.cluster.state.OwnWork;
 import dev.pileus.model.connections.OpeningTexts;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.status.DoubtTexts;
+import dev.pileus.model.hosts.services.HostInquiry;
 import dev.pileus.model.instances.InstanceRequest;
 import dev.pileus.model.members.MemberRequest;
 import dev.pileus.model.text.Phrase;
@@ -99,7 +100,10 @@ final class ClusterReading {
         boolean leaves =
                 request instanceof MemberRequest.Evacuate
                         || request instanceof MemberRequest.Remove;
-        return cluster.hosts(invocation)
-                .inform(image, leaves ? List.of(request.subject().name()) : List.of());
+        return HostInquiry.inform(
+                cluster.hosts(invocation),
+                image,
+                leaves ? List.of(request.subject().name()) : List.of(),
+                invocation.clock());
     }
 }

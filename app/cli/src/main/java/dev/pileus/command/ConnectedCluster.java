@@ -5,8 +5,7 @@ import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.ConnectionBook;
 import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.connections.Connector;
-import dev.pileus.model.hosts.HostInquiry;
-import dev.pileus.model.rolling.RollingRunner;
+import dev.pileus.model.hosts.SavedHosts;
 
 /// The cluster that a command has opened.
 ///
@@ -25,8 +24,8 @@ public record ConnectedCluster(
         return new Sources(connection, remote, book, connector, invocation.clock());
     }
 
-    HostInquiry hosts(Invocation invocation) {
-        return RollingRunner.hosts(connection, invocation.directory(), invocation.clock());
+    SavedHosts hosts(Invocation invocation) {
+        return new SavedHosts(connection, invocation.directory());
     }
 
     @Override

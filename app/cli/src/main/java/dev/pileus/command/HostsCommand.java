@@ -73,7 +73,7 @@ final class HostsCommand extends RunnerCommand {
         if (!after.equals(before) || access.namesWay() || gate != null) {
             hosts.save(after);
         }
-        hosts.statements()
+        HostStatements.read(hosts.file())
                 .unread()
                 .ifPresent(why -> {
                     throw new CommandFailure(why);

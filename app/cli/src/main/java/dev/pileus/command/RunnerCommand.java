@@ -3,6 +3,7 @@ package dev.pileus.command;
 import dev.pileus.model.rolling.RollingControl;
 import dev.pileus.model.rolling.RollingRunner;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.RefusedException;
 import dev.pileus.model.text.Remark;
 import java.util.List;
 import picocli.CommandLine.Mixin;
@@ -31,7 +32,7 @@ abstract class RunnerCommand extends ConsoleCommand {
                         RollingRunner.of(
                                 cluster.connection(), invocation.directory(), invocation.clock())) {
             return run(runner, cluster, invocation);
-        } catch (RollingRunner.RefusedException refused) {
+        } catch (RefusedException refused) {
             throw refusal(refused.remarks());
         }
     }

@@ -1,6 +1,7 @@
 package dev.pileus.command;
 
 import dev.pileus.model.forecast.maintenance.Forecaster;
+import dev.pileus.model.hosts.services.HostInquiry;
 import dev.pileus.model.hosts.services.ServiceAnswer;
 import dev.pileus.model.members.maintenance.VerdictBriefings;
 import dev.pileus.model.text.Phrase;
@@ -30,7 +31,9 @@ final class VerdictCommand extends ConsoleCommand {
         try (var cluster = connect.openToRead(invocation)) {
             var image = ClusterReading.fresh(cluster, invocation);
             MemberSelection.require(member, image);
-            var informed = cluster.hosts(invocation).inform(image, List.of(member));
+            var informed =
+                    HostInquiry.inform(
+                            cluster.hosts(invocation), image, List.of(member), invocation.clock());
             var assessment = Forecaster.INSTANCE.reboot(informed, member);
             var verdict = assessment.verdict();
             var briefing = VerdictBriefings.of(assessment, informed, invocation.messages());

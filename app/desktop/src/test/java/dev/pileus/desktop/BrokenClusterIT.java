@@ -13,7 +13,7 @@ import dev.pileus.model.connections.IdentityChoice;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.forecast.Quorum;
-import dev.pileus.model.rolling.RollingRunner;
+import dev.pileus.model.hosts.SavedHosts;
 import dev.pileus.model.text.Language;
 import dev.pileus.testkit.BareDaemon;
 import dev.pileus.testkit.InIsolatedNetwork;
@@ -141,11 +141,10 @@ class BrokenClusterIT {
                         "");
         try (var answered = ((Opening.Opened) connector.open(saved)).cluster();
                 var unanswered = ((Opening.Opened) connector.openUnanswered(saved)).cluster()) {
-            var hosts = RollingRunner.hosts(answered, home, clock);
+            var hosts = new SavedHosts(answered, home);
             hosts.save(hosts.settings());
 
-            assertThat(RollingRunner.hosts(unanswered, home, clock).saved())
-                    .contains(hosts.settings());
+            assertThat(new SavedHosts(unanswered, home).saved()).contains(hosts.settings());
         }
     }
 

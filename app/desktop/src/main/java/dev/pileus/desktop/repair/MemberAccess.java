@@ -10,7 +10,7 @@ import dev.pileus.model.hosts.CommandShell;
 import dev.pileus.model.hosts.HostAccess;
 import dev.pileus.model.hosts.HostRoute;
 import dev.pileus.model.hosts.HostSettings;
-import dev.pileus.model.hosts.MemberPlaceholders;
+import dev.pileus.model.hosts.HostTarget;
 import dev.pileus.model.hosts.SshArguments;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
 import java.nio.file.Path;
@@ -92,7 +92,7 @@ final class MemberAccess {
     /// Returns whether a field in use still has a placeholder of the saved host access.
     boolean needsMember() {
         return way.get() != Way.BY_HAND
-                && MemberPlaceholders.PLACEHOLDER
+                && HostTarget.PLACEHOLDER
                         .matcher(directory.get() + (way.get() == Way.SSH ? host.get() : ""))
                         .find();
     }
@@ -150,14 +150,13 @@ final class MemberAccess {
         saved = Optional.of(settings);
         if (endpoints.getFirst() instanceof Endpoint.Https first) {
             var name = memberAt(first.toString(), members).name();
-            proposeSaved(settings, new MemberPlaceholders(name, first.address().toString()));
+            proposeSaved(settings, new HostTarget(name, first.address().toString()));
         } else if (route.jump().isPresent()) {
-            proposeDirectory(
-                    settings, new MemberPlaceholders(server.environment().serverName(), ""));
+            proposeDirectory(settings, new HostTarget(server.environment().serverName(), ""));
         }
     }
 
-    private void proposeSaved(HostSettings settings, MemberPlaceholders values) {
+    private void proposeSaved(HostSettings settings, HostTarget values) {
         proposeDirectory(settings, values);
         if (!settings.reachesHosts()
                 || way.get() != proposedWay
@@ -176,15 +175,15 @@ final class MemberAccess {
         host.set(proposedHost);
     }
 
-    private void proposeDirectory(HostSettings settings, MemberPlaceholders values) {
+    private void proposeDirectory(HostSettings settings, HostTarget values) {
         if (directory.get().equals(proposedDirectory)) {
             proposedDirectory = filled(settings.stateDirectory(), values);
             directory.set(proposedDirectory);
         }
     }
 
-    private static String filled(String template, MemberPlaceholders values) {
-        return values.arePlainIn(template) ? values.fill(template) : template;
+    private static String filled(String template, HostTarget values) {
+        return values.isPlainIn(template) ? values.fill(template) : template;
     }
 
     /// Returns the first few addresses of the connection as members, named by their address.
@@ -254,7 +253,7 @@ final class MemberAccess {
     }
 
     /// Returns the change that puts the values typed so far into the cluster's host access.
-    UnaryOperator<HostSettings> savedFor(MemberPlaceholders reached) {
+    UnaryOperator<HostSettings> savedFor(HostTarget reached) {
         var typed =
                 way.get() == Way.SSH
                         ? HostAccess.Host.ssh(host.get())
@@ -278,7 +277,7 @@ final class MemberAccess {
         if (!edited) {
             proposedHost = host.get();
         }
-        saved.ifPresent(settings ->
-                proposeSaved(settings, new MemberPlaceholders(chosen.name(), chosen.url())));
+        saved.ifPresent(
+                settings -> proposeSaved(settings, new HostTarget(chosen.name(), chosen.url())));
     }
 }

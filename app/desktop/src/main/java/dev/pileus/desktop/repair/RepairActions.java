@@ -5,8 +5,7 @@ import dev.pileus.desktop.cluster.ClusterStatus;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.Entity;
-import dev.pileus.model.hosts.HostInquiry;
-import dev.pileus.model.rolling.RollingRunner;
+import dev.pileus.model.hosts.SavedHosts;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -22,8 +21,7 @@ public final class RepairActions {
     /// Registers the repair action for the lifetime of the connection; it is available even if no
     /// member responds.
     public static void offer(ClusterContext context, Path directory, InstantSource time) {
-        Supplier<HostInquiry> hosts =
-                () -> RollingRunner.hosts(context.connection(), directory, time);
+        Supplier<SavedHosts> hosts = () -> new SavedHosts(context.connection(), directory);
         Function<Consumer<StepPlan>, RepairWorkflow> wizard =
                 done ->
                         new RepairWorkflow(

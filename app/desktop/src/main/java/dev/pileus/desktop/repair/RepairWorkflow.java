@@ -10,9 +10,9 @@ import dev.pileus.desktop.wizards.WizardWorkflow.WizardError.Remedy;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.connections.ClusterConnection;
-import dev.pileus.model.hosts.HostInquiry;
 import dev.pileus.model.hosts.HostRoute;
-import dev.pileus.model.hosts.MemberPlaceholders;
+import dev.pileus.model.hosts.HostTarget;
+import dev.pileus.model.hosts.SavedHosts;
 import dev.pileus.model.repair.AddressChange;
 import dev.pileus.model.repair.AnsweringMembers;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
@@ -56,7 +56,7 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
     private final ObservableValue<ClusterImage> cluster;
     private final Tasks tasks;
     private final ClientRoute route;
-    private final Supplier<HostInquiry> hosts;
+    private final Supplier<SavedHosts> hosts;
     final MemberAccess access;
     final BooleanProperty showsCommands = new SimpleBooleanProperty();
     private final InstantSource time;
@@ -103,7 +103,7 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
     RepairWorkflow(
             ObservableValue<ClusterImage> cluster,
             ClusterConnection connection,
-            Supplier<HostInquiry> hosts,
+            Supplier<SavedHosts> hosts,
             InstantSource time,
             Tasks tasks,
             Runnable diagnose,
@@ -345,12 +345,12 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
                         .map(DatabaseMember::url)
                         .findFirst()
                         .orElse("");
-        var change = access.savedFor(new MemberPlaceholders(member, url));
+        var change = access.savedFor(new HostTarget(member, url));
         await(
                 Phrase.of("connect.wait.save"),
                 () -> {
-                    var inquiry = hosts.get();
-                    inquiry.save(change.apply(inquiry.settings()));
+                    var saved = hosts.get();
+                    saved.save(change.apply(saved.settings()));
                     return next;
                 },
                 this::show);

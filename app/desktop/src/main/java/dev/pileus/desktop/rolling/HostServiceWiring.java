@@ -8,11 +8,12 @@ import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.cluster.live.ObservationSink;
-import dev.pileus.model.hosts.HostInquiry;
 import dev.pileus.model.hosts.HostSettings;
-import dev.pileus.model.rolling.HostWatch;
+import dev.pileus.model.hosts.SavedHosts;
+import dev.pileus.model.hosts.services.HostWatch;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
+import java.time.InstantSource;
 import java.util.function.Supplier;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignR;
@@ -21,22 +22,23 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 /// Asks the services on an open cluster's hosts, and offers the form that says how.
 final class HostServiceWiring {
     private final RollingContext context;
-    private final Supplier<HostInquiry> inquiry;
+    private final Supplier<SavedHosts> hosts;
     private final HostWatch watch;
     private final Runnable saved;
 
     /// Starts asking, until the connection ends.
     ///
-    /// @param inquiry never called on the FX thread
+    /// @param hosts never called on the FX thread
     HostServiceWiring(
             RollingContext context,
-            Supplier<HostInquiry> inquiry,
+            Supplier<SavedHosts> hosts,
+            InstantSource time,
             ObservationSink sink,
             Runnable saved) {
         this.saved = saved;
         this.context = context;
-        this.inquiry = inquiry;
-        watch = new HostWatch(inquiry, sink);
+        this.hosts = hosts;
+        watch = new HostWatch(hosts, time, sink);
         context.lifetime().atEnd(watch::close);
     }
 
@@ -78,7 +80,7 @@ final class HostServiceWiring {
                 .start(
                         "read host settings",
                         context.lifetime(),
-                        () -> inquiry.get().settings(),
+                        () -> hosts.get().settings(),
                         this::open,
                         failure -> context.shell().tell(Tone.DANGER, ErrorTexts.of(failure)));
     }
@@ -92,7 +94,7 @@ final class HostServiceWiring {
                                 context.tasks(),
                                 context.image().getValue(),
                                 settings,
-                                changed -> inquiry.get().save(changed),
+                                changed -> hosts.get().save(changed),
                                 () -> {
                                     close.run();
                                     watch.askAgain();

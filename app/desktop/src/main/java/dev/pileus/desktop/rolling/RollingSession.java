@@ -8,12 +8,12 @@ import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.rolling.RollingControl;
-import dev.pileus.model.rolling.RollingRunner;
 import dev.pileus.model.rolling.RunMarker;
 import dev.pileus.model.rolling.RunState;
 import dev.pileus.model.rolling.RunState.Status;
 import dev.pileus.model.rolling.report.RunSummary;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.RefusedException;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.List;
@@ -227,7 +227,7 @@ final class RollingSession {
     }
 
     static List<Remark> reasons(Throwable failure) {
-        return failure instanceof RollingRunner.RefusedException refused
+        return failure instanceof RefusedException refused
                 ? refused.remarks()
                 : List.of(
                         new Remark(

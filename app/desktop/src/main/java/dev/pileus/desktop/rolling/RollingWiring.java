@@ -9,6 +9,7 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.cluster.live.ObservationSink;
+import dev.pileus.model.hosts.SavedHosts;
 import dev.pileus.model.rolling.RollingControl;
 import dev.pileus.model.rolling.RollingRunner;
 import dev.pileus.model.text.Messages;
@@ -81,7 +82,8 @@ public final class RollingWiring implements AutoCloseable {
                         cluster.lifetime());
         new HostServiceWiring(
                         context,
-                        () -> RollingRunner.hosts(connection, directory, time),
+                        () -> new SavedHosts(connection, directory),
+                        time,
                         observations,
                         hostsSaved)
                 .offer();

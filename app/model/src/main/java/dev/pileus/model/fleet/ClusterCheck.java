@@ -12,8 +12,9 @@ import dev.pileus.model.health.Assessment;
 import dev.pileus.model.health.CephSurvey;
 import dev.pileus.model.health.HealthChecks;
 import dev.pileus.model.health.MuteBook;
+import dev.pileus.model.hosts.SavedHosts;
+import dev.pileus.model.hosts.services.HostInquiry;
 import dev.pileus.model.hosts.services.HostServices;
-import dev.pileus.model.rolling.RollingRunner;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -44,10 +45,11 @@ public record ClusterCheck(
             read = Observations.add(read, ScheduleStates.ask(journal));
         }
         var image =
-                RollingRunner.hosts(connection, directory, time)
-                        .inform(
-                                BackupStatus.inform(read, directory, connection),
-                                HostServices.witness(read).stream().toList());
+                HostInquiry.inform(
+                        new SavedHosts(connection, directory),
+                        BackupStatus.inform(read, directory, connection),
+                        HostServices.witness(read).stream().toList(),
+                        time);
         var all =
                 HealthChecks.assess(
                         api, image, CephSurvey.take(connection.cephServices(), image, time), time);

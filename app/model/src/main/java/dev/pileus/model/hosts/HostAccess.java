@@ -2,6 +2,7 @@ package dev.pileus.model.hosts;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /// How the console runs commands on the members' hosts: by SSH, locally or by hand.
 ///
@@ -50,5 +51,20 @@ public record HostAccess(Host usual, Map<String, Host> exceptions) {
 
     public Host of(String member) {
         return exceptions.getOrDefault(member, usual);
+    }
+
+    public boolean isByHand(String member) {
+        return of(member).way() == Way.BY_HAND;
+    }
+
+    /// Returns the `ssh` arguments for a member; empty if it is not reached by SSH, they name no
+    /// host, or a filled-in value is not a valid host name.
+    public Optional<String> destination(HostTarget member) {
+        var host = of(member.name());
+        var template = host.destination().strip();
+        if (host.way() != Way.SSH || !member.isPlainIn(template)) {
+            return Optional.empty();
+        }
+        return Optional.of(member.fill(template)).filter(SshArguments::namesHost);
     }
 }

@@ -57,7 +57,7 @@ public record HostRoute(Route route) {
         /// Uses `ProxyCommand`, since the login of `-J` ignores `BatchMode` and may prompt. Shares
         /// no master connection, which may lead to the same address on another network.
         @Override
-        public MemberShell.Result run(String command, String input)
+        public HostReply run(String command, String input)
                 throws IOException, InterruptedException {
             var login =
                     Stream.of(
@@ -69,12 +69,16 @@ public record HostRoute(Route route) {
                             .collect(Collectors.toCollection(ArrayList::new));
             login.add(1, "-W[%h]:%p");
             var proxy = login.stream().map(Jump::quoted).collect(Collectors.joining(" "));
-            return new MemberShell(
-                            "-oControlPath=none "
-                                    + SshArguments.quoted("-oProxyCommand=" + proxy)
-                                    + " "
-                                    + destination)
-                    .run(command, input);
+            var reply =
+                    new MemberShell(
+                                    "-oControlPath=none "
+                                            + SshArguments.quoted("-oProxyCommand=" + proxy)
+                                            + " "
+                                            + destination)
+                            .run(command, input);
+            return reply instanceof HostReply.NotConnected(_, var output)
+                    ? new HostReply.NotConnected(host(), output)
+                    : reply;
         }
 
         /// Quotes for the user's shell. On Windows, ssh starts the command without one.
@@ -86,16 +90,12 @@ public record HostRoute(Route route) {
         }
     }
 
-    /// Fails in the manner of `ssh`, without starting it.
+    /// Fails every command, without starting `ssh`.
     private record BehindProxy(String host) implements CommandShell {
-        @Override
-        public MemberShell.Result run(String command, String input) {
-            return new MemberShell.Result(MemberShell.NO_CONNECTION, "");
-        }
 
         @Override
-        public Optional<Phrase> refusal() {
-            return Optional.of(Phrase.of("repair.ssh.behindProxy", host));
+        public HostReply run(String command, String input) {
+            return new HostReply.Unusable(Phrase.of("repair.ssh.behindProxy", host));
         }
     }
 }

@@ -8,7 +8,8 @@ import java.util.regex.Pattern;
 /// since the gate command runs as root.
 ///
 /// @param stateDirectory the daemon's, by which a host is identified
-/// @param elsewhere see [HostStatements]
+/// @param elsewhere the services that run on other hosts than the members'
+/// @param gate a command that exits with 0 if its host may go down; blank for none
 public record HostSettings(
         HostAccess access, String stateDirectory, Set<String> elsewhere, String gate) {
     public HostSettings {
@@ -20,7 +21,7 @@ public record HostSettings(
 
     /// Returns a copy with what has worked for one member. The destination applies to that member
     /// alone, unless it is the first one and names the member's address.
-    public HostSettings with(MemberPlaceholders member, HostAccess.Host host, String directory) {
+    public HostSettings with(HostTarget member, HostAccess.Host host, String directory) {
         var template =
                 member.fill(stateDirectory).equals(directory)
                         ? stateDirectory
@@ -29,7 +30,7 @@ public record HostSettings(
         return new HostSettings(accessWith(member, host), template, elsewhere, gate);
     }
 
-    private HostAccess accessWith(MemberPlaceholders member, HostAccess.Host host) {
+    private HostAccess accessWith(HostTarget member, HostAccess.Host host) {
         var before = access.of(member.name());
         if (host.equals(new HostAccess.Host(before.way(), member.fill(before.destination())))) {
             return access;

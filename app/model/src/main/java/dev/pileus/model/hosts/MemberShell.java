@@ -5,34 +5,19 @@ import dev.pileus.base.Subprocess;
 import dev.pileus.client.route.SshCommand;
 import dev.pileus.client.route.SshTunnel;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Runs shell commands as root on a member's host, locally or over SSH.
 ///
 /// @param host as the system's `ssh` takes it, options included, e.g. `-p 2222 admin@10.0.1.11`;
 ///   quotes keep spaces; empty: this computer
 public record MemberShell(String host) implements CommandShell {
+    private static final Logger LOG = LoggerFactory.getLogger(MemberShell.class);
+
     /// The exit code of `ssh` when it fails before running the command.
-    public static final int NO_CONNECTION = 255;
-
-    /// The exit code and output of a shell command.
-    ///
-    /// @param output standard output and standard error, combined
-    public record Result(int exitCode, String output) {
-        public boolean isDone() {
-            return exitCode == 0;
-        }
-    }
-
-    /// Returns a shell for another host, with the same user and options.
-    public MemberShell at(String computer) {
-        return new MemberShell(SshArguments.withHost(host, computer));
-    }
-
-    public boolean isRemote() {
-        return !host.isEmpty();
-    }
+    private static final int NO_CONNECTION = 255;
 
     /// Wraps a command to run as root, since only root can read a member's database. Other users
     /// need `sudo` without a password.
@@ -41,35 +26,38 @@ public record MemberShell(String host) implements CommandShell {
                 .formatted(command, ShellWords.quotedIfNeeded(command));
     }
 
-    /// Runs a command as root and blocks until it has ended. Standard input is closed, so a
-    /// password prompt fails. Uses the built-in SSH client if `ssh` cannot be started.
-    ///
-    /// @param command for a POSIX shell
-    /// @throws IOException if the local shell cannot be started, or the output cannot be read
-    public Result run(String command) throws IOException, InterruptedException {
-        return run(command, "");
+    @Override
+    public HostReply run(String command, String input) throws IOException, InterruptedException {
+        var script = asRoot(command);
+        return host.isEmpty() ? runLocally(script, input) : runOverSsh(script, input);
     }
 
-    @Override
-    public Result run(String command, String input) throws IOException, InterruptedException {
-        var words = new ArrayList<String>();
-        if (isRemote()) {
-            words.addAll(SshCommand.unattended(SshTunnel.program(), List.of()));
-            words.addAll(SshArguments.forProcess(host));
-            words.add(ShellWords.sshArgument(asRoot(command)));
-        } else {
-            words.addAll(List.of("sh", "-c", asRoot(command)));
-        }
-        Subprocess process;
+    private static HostReply runLocally(String script, String input)
+            throws IOException, InterruptedException {
+        var ended = start(List.of("sh", "-c", script)).input(input).await();
+        return HostReply.of(ended.code(), ended.output().strip());
+    }
+
+    private HostReply runOverSsh(String script, String input)
+            throws IOException, InterruptedException {
+        var words = SshCommand.unattended(SshTunnel.program(), List.of());
+        words.addAll(SshArguments.forProcess(host));
+        words.add(ShellWords.sshArgument(script));
+        Subprocess ssh;
         try {
-            process = Subprocess.start(new ProcessBuilder(words).redirectErrorStream(true));
+            ssh = start(words);
         } catch (IOException missing) {
-            if (isRemote()) {
-                return SshClient.run(host, asRoot(command), input);
-            }
-            throw missing;
+            LOG.debug("Cannot start ssh: {}", missing.getMessage());
+            return new HostReply.SshMissing();
         }
-        var ended = process.input(input).await();
-        return new Result(ended.code(), ended.output().strip());
+        var ended = ssh.input(input).await();
+        var output = ended.output().strip();
+        return ended.code() == NO_CONNECTION
+                ? new HostReply.NotConnected(host, output)
+                : HostReply.of(ended.code(), output);
+    }
+
+    private static Subprocess start(List<String> words) throws IOException {
+        return Subprocess.start(new ProcessBuilder(words).redirectErrorStream(true));
     }
 }

@@ -43,6 +43,12 @@ public final class SshArguments {
         return last.substring(last.lastIndexOf('@') + 1);
     }
 
+    /// Returns whether the last word is no option.
+    static boolean namesHost(String typed) {
+        var words = split(typed);
+        return !words.isEmpty() && words.getLast().matches("[^-].*");
+    }
+
     /// Replaces the host, and keeps the options and the user as they were typed.
     public static String withHost(String typed, String host) {
         return typed.strip().replaceFirst("[^\\s@\"']+(?=[\"']?$)", Matcher.quoteReplacement(host));

@@ -9,6 +9,7 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.Reads;
 import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.hosts.HostReply;
 import dev.pileus.model.join.check.AddressChecks;
 import dev.pileus.model.join.check.IdentityChecks;
 import dev.pileus.model.join.check.InterfaceChecks;
@@ -24,6 +25,8 @@ import dev.pileus.model.join.server.OwnKeys;
 import dev.pileus.model.join.server.OwnKeys.Owner;
 import dev.pileus.model.join.server.RecoveryScan;
 import dev.pileus.model.join.server.ServerSurvey;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -82,6 +85,10 @@ public record ServerReview(
                             .orElse(given);
             var server = ServerSurvey.read(opened.api(), image, devices, host);
             var checks = new ArrayList<>(identity(opened));
+            if (shell.lacksSsh()) {
+                var missing = new Remark(Tone.CAUTION, new HostReply.SshMissing().reason());
+                checks.add(Topic.of("hostAccess").warning(missing));
+            }
             var address =
                     target.address().isBlank()
                             ? server.suggestAddress(

@@ -13,7 +13,6 @@ import dev.pileus.model.change.Task;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.hosts.AdminCommands;
 import dev.pileus.model.hosts.CommandShell;
-import dev.pileus.model.hosts.MemberShell;
 import dev.pileus.model.hosts.OwnAddress;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -34,13 +33,6 @@ public record AddressChange(
         AdminCommands commands,
         String copy)
         implements StepPlan {
-
-    /// Creates a change that reaches each member at its new address, with the user and the options
-    /// of one member's shell.
-    public static AddressChange bySsh(
-            NewAddresses wanted, MemberShell ssh, AdminCommands commands, String copy) {
-        return new AddressChange(wanted, address -> ssh.at(address.host()), commands, copy);
-    }
 
     @Override
     public boolean changesHosts() {

@@ -3,6 +3,7 @@ package dev.pileus.model.repair;
 import dev.pileus.client.HostAddress;
 import dev.pileus.model.hosts.AdminCommands;
 import dev.pileus.model.hosts.CommandShell;
+import dev.pileus.model.hosts.HostReply;
 import dev.pileus.model.hosts.OwnAddress;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
 import dev.pileus.model.repair.RaftMembers.Holder;
@@ -47,26 +48,21 @@ public record Inspection(
     public static Attempt run(
             CommandShell shell, AdminCommands commands, String chosen, List<DatabaseMember> known)
             throws IOException, InterruptedException {
-        var shown = shell.run(commands.show(), "");
-        if (shell.hasNoConnection(shown)) {
-            return new Attempt.Failed(
-                    Phrase.of("repair.ssh", shell.host()),
-                    shown.output(),
-                    shell.refusal().orElse(Phrase.of("repair.ssh.advice", shell.host())));
+        var reply = shell.run(commands.show(), "");
+        if (reply instanceof HostReply.Failure failure) {
+            return failed(failure, shell.host(), commands.show());
         }
-        if (!shown.isDone()) {
-            return failed("repair.refused", commands.show() + "\n" + shown.output());
-        }
+        var shown = output(reply);
         RaftMembers raft;
         try {
-            raft = RaftMembers.parse(shown.output());
+            raft = RaftMembers.parse(shown);
         } catch (IllegalArgumentException unreadable) {
-            return failed("repair.unreadable", shown.output());
+            return failed("repair.unreadable", shown);
         }
         if (raft.holders().isEmpty()) {
-            return failed("repair.noMembers", shown.output());
+            return failed("repair.noMembers", shown);
         }
-        var own = OwnAddress.parse(shell.run(OwnAddress.command(commands), "").output());
+        var own = OwnAddress.parse(output(shell.run(OwnAddress.command(commands), "")));
         var name = identify(own, raft, known);
         if (name.isEmpty()) {
             return chosen.isEmpty()
@@ -77,6 +73,21 @@ public record Inspection(
         return chosen.isEmpty() || chosen.equals(found.member())
                 ? new Attempt.Found(found)
                 : new Attempt.OtherMember(found);
+    }
+
+    private static String output(HostReply reply) {
+        return reply instanceof HostReply.Succeeded(var output) ? output : "";
+    }
+
+    private static Attempt failed(HostReply.Failure failure, String host, String command) {
+        var unreached = Phrase.of("repair.ssh", host);
+        return switch (failure) {
+            case HostReply.Exited(_, var output) ->
+                    failed("repair.refused", command + "\n" + output);
+            case HostReply.NotConnected(_, var output) ->
+                    new Attempt.Failed(unreached, output, Phrase.of("repair.ssh.advice", host));
+            default -> new Attempt.Failed(unreached, "", failure.reason());
+        };
     }
 
     private static Attempt failed(String headline, String output) {

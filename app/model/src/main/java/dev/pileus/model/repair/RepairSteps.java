@@ -11,6 +11,7 @@ import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.change.Task;
 import dev.pileus.model.hosts.AdminCommands;
 import dev.pileus.model.hosts.CommandShell;
+import dev.pileus.model.hosts.HostReply;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -65,19 +66,14 @@ final class RepairSteps {
     /// @throws FailedException if the command cannot be run, or fails
     static String output(CommandShell shell, String command, String input) {
         try {
-            var result = shell.run(command, input);
-            if (!result.isDone()) {
-                throw new FailedException(
-                        shell.hasNoConnection(result)
-                                ? shell.refusal()
-                                        .orElse(
-                                                Phrase.of(
-                                                        "repair.noConnection",
-                                                        shell.host(),
-                                                        result.output()))
-                                : Phrase.verbatim(result.output()));
-            }
-            return result.output();
+            return switch (shell.run(command, input)) {
+                case HostReply.Succeeded(var output) -> output;
+                case HostReply.Exited(_, var output) ->
+                        throw new FailedException(Phrase.verbatim(output));
+                case HostReply.NotConnected(var host, var output) ->
+                        throw new FailedException(Phrase.of("repair.noConnection", host, output));
+                case HostReply.Failure failure -> throw new FailedException(failure.reason());
+            };
         } catch (IOException impossible) {
             throw new FailedException(Phrase.verbatim(String.valueOf(impossible.getMessage())));
         } catch (InterruptedException givenUp) {

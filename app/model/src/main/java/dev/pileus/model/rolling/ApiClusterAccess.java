@@ -35,13 +35,16 @@ import dev.pileus.model.connections.WorkEvents;
 import dev.pileus.model.connections.WorkEvents.WorkEvent;
 import dev.pileus.model.health.CephSurvey;
 import dev.pileus.model.health.HealthChecks;
-import dev.pileus.model.hosts.HostInquiry;
+import dev.pileus.model.hosts.SavedHosts;
+import dev.pileus.model.hosts.services.HostStatements;
 import dev.pileus.model.members.MemberMaintenance;
 import dev.pileus.model.members.maintenance.DisplacedInstances;
 import dev.pileus.model.members.maintenance.LeaderHeartbeat;
 import dev.pileus.model.rolling.VersionBoard.Standing;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.RefusedException;
 import dev.pileus.model.text.Remark;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -66,13 +69,13 @@ final class ApiClusterAccess implements ClusterAccess {
     private final PlanRunner runner;
     private final WorkEvents events;
     private final RunStore store;
-    private final HostInquiry hosts;
+    private final SavedHosts hosts;
     private final InstantSource time;
     private final Supplier<ClusterImage> watched;
 
     ApiClusterAccess(
             ClusterConnection connection,
-            RunStore store,
+            Path directory,
             InstantSource time,
             Supplier<ClusterImage> watched) {
         this.watched = watched;
@@ -81,8 +84,8 @@ final class ApiClusterAccess implements ClusterAccess {
         // The run reports its own failures, so this runner reports none.
         runner = new PlanRunner(api, connection::mark);
         events = connection.workEvents();
-        this.store = store;
-        hosts = new SavedHosts(connection, store, time);
+        store = RunStore.of(directory, connection);
+        hosts = new SavedHosts(connection, directory);
         this.time = time;
     }
 
@@ -91,7 +94,9 @@ final class ApiClusterAccess implements ClusterAccess {
         try {
             var read = OwnWork.withoutRun(FreshImage.read(api, HealthChecks.PARTS, PROBE, time));
             var image =
-                    Observations.add(EarlierSilence.addTo(read, watched.get()), hosts.statements());
+                    Observations.add(
+                            EarlierSilence.addTo(read, watched.get()),
+                            HostStatements.read(hosts.file()));
             var ceph = CephSurvey.take(cephServices, image, time);
             return RunSurvey.of(image, HealthChecks.check(api, image, ceph, time)).with(ceph);
         } catch (InterruptedException closed) {
@@ -272,7 +277,7 @@ final class ApiClusterAccess implements ClusterAccess {
         try {
             runner.authorize(consent(Consent.NONE, production));
         } catch (PlanRunner.UnauthorizedException refused) {
-            throw new RollingRunner.RefusedException(refused.reason());
+            throw new RefusedException(refused.reason());
         }
     }
 
@@ -337,7 +342,7 @@ final class ApiClusterAccess implements ClusterAccess {
             if (dump == null
                     || !dump.contains("CREATE TABLE")
                     || !dump.strip().endsWith("COMMIT;")) {
-                throw new RollingRunner.RefusedException(Phrase.of("rollingrun.backup.incomplete"));
+                throw new RefusedException(Phrase.of("rollingrun.backup.incomplete"));
             }
             return store.saveBackup(run, dump).toString();
         } catch (ClientException failed) {
@@ -345,7 +350,7 @@ final class ApiClusterAccess implements ClusterAccess {
         }
     }
 
-    private static RollingRunner.RefusedException refused(ClientException failure) {
-        return new RollingRunner.RefusedException(ErrorTexts.of(failure));
+    private static RefusedException refused(ClientException failure) {
+        return new RefusedException(ErrorTexts.of(failure));
     }
 }

@@ -8,6 +8,7 @@ import dev.pileus.model.health.CephSurvey;
 import dev.pileus.model.hosts.services.ManagedCephService;
 import dev.pileus.model.text.NoticeWords;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.RefusedException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -124,7 +125,7 @@ record CephGates(RunContext context) {
         for (var name : context.run().noout()) {
             try {
                 change(image, name, false);
-            } catch (CloudException | RollingRunner.RefusedException e) {
+            } catch (CloudException | RefusedException e) {
                 LOG.warn("Cannot clear noout for {}: {}", name, e.getMessage());
                 return;
             }

@@ -10,6 +10,7 @@ import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.state.RunProgress;
 import dev.pileus.model.connections.WorkEvents.WorkEvent;
 import dev.pileus.model.members.MemberMaintenance;
+import dev.pileus.model.text.RefusedException;
 import dev.pileus.model.text.Remark;
 import java.time.Duration;
 import java.util.List;
@@ -18,8 +19,8 @@ import java.util.concurrent.Future;
 import java.util.function.Supplier;
 
 /// The cluster reads and changes that a rolling maintenance needs. Every call blocks, and every
-/// change passes the checks of `PlanRunner`. A refusal or failure is thrown as
-/// [RollingRunner.RefusedException], an interrupt as `CancellationException`.
+/// change passes the checks of `PlanRunner`. A refusal or failure is thrown as [RefusedException],
+/// an interrupt as `CancellationException`.
 interface ClusterAccess {
 
     /// The result of asking one member for its version and its daemon's process id.

@@ -7,6 +7,7 @@ import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.MemberRun.StepState;
 import dev.pileus.model.rolling.RunState.Phase;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.RefusedException;
 import dev.pileus.model.text.Remark;
 import java.time.Instant;
 import java.util.HashSet;
@@ -133,13 +134,13 @@ final class Decisions {
         var after = before.with(access).with(commands);
         var obstacles = RequestCheck.obstacles(after, run.members());
         if (!obstacles.isEmpty()) {
-            throw new RollingRunner.RefusedException(obstacles);
+            throw new RefusedException(obstacles);
         }
         var lost = run.members().stream().filter(one -> losesEvidence(before, after, one)).toList();
         if (!before.phases().equals(after.phases())
                 || !before.turnSteps().equals(after.turnSteps())
                 || !lost.isEmpty()) {
-            throw new RollingRunner.RefusedException(
+            throw new RefusedException(
                     lost.isEmpty()
                             ? Phrase.of("rollingrun.refused.phases")
                             : Phrase.of(

@@ -1,5 +1,6 @@
 package dev.pileus.model.rolling;
 
+import dev.pileus.model.hosts.HostReply;
 import dev.pileus.model.rolling.Hold.Choice;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.MemberRun.StepState;
@@ -24,26 +25,30 @@ record HostCheck(RunContext context) {
                 RunContext.forEach(run.needing(Step.CHECK), member -> first(run.request(), member));
         context.advance(draft ->
                 replies.forEach((member, reply) -> {
-                    if (reply instanceof HostRunner.Reply.Fine) {
+                    if (reply instanceof HostReply.Succeeded) {
                         draft.step(member.name(), Step.CHECK, state -> state.done(context.now()));
                     }
                 }));
         var troubles = troubles(replies, _ -> false);
-        boolean skippable =
-                replies.values().stream().noneMatch(HostRunner.Reply.Trouble.class::isInstance);
+        boolean skippable = replies.values().stream().noneMatch(HostCheck::isUnusable);
         return troubles.isEmpty() || hold(troubles, Step.CHECK, skippable);
     }
 
-    private HostRunner.Reply first(RollingRequest request, MemberRun member) {
+    private HostReply first(RollingRequest request, MemberRun member) {
         if (request.isByHand(member.name())) {
-            return new HostRunner.Reply.Fine("");
+            return new HostReply.Succeeded("");
         }
-        var identity = context.hosts().identify(request, member);
-        if (identity instanceof HostRunner.Reply.Trouble || !request.job().reboots()) {
+        var identity = context.jobs().hosts(request).identify(member.host());
+        if (isUnusable(identity) || !request.job().reboots()) {
             return identity;
         }
-        var boot = context.hosts().bootId(request, member);
-        return boot instanceof HostRunner.Reply.Fine ? identity : boot;
+        var boot = context.jobs().bootId(request, member);
+        return boot instanceof HostReply.Succeeded ? identity : boot;
+    }
+
+    /// Returns whether a reply is a failure that the administrator cannot waive.
+    private static boolean isUnusable(HostReply reply) {
+        return reply instanceof HostReply.Failure && !(reply instanceof HostReply.Unidentified);
     }
 
     /// Returns whether commands still reach these members' own hosts; otherwise pauses the run.
@@ -51,7 +56,8 @@ record HostCheck(RunContext context) {
         var request = context.run().request();
         var reached = members.stream().filter(one -> !request.isByHand(one.name())).toList();
         var replies =
-                RunContext.forEach(reached, member -> context.hosts().identify(request, member));
+                RunContext.forEach(
+                        reached, member -> context.jobs().hosts(request).identify(member.host()));
         var troubles = troubles(replies, member -> member.is(Step.CHECK, StepState.Status.SKIPPED));
         return troubles.isEmpty() || hold(troubles, step, step != Step.UPDATE);
     }
@@ -61,14 +67,12 @@ record HostCheck(RunContext context) {
     /// @param waived whether the administrator has accepted that a member's host cannot be
     ///   identified
     static Map<String, Phrase> troubles(
-            Map<MemberRun, HostRunner.Reply> replies, Predicate<MemberRun> waived) {
+            Map<MemberRun, HostReply> replies, Predicate<MemberRun> waived) {
         var troubles = new LinkedHashMap<String, Phrase>();
         replies.forEach((member, reply) -> {
-            if (reply instanceof HostRunner.Reply.Trouble(var why)) {
-                troubles.put(member.name(), why);
-            } else if (reply instanceof HostRunner.Reply.Unidentified(var why)
-                    && !waived.test(member)) {
-                troubles.put(member.name(), why);
+            if (reply instanceof HostReply.Failure failure
+                    && (isUnusable(failure) || !waived.test(member))) {
+                troubles.put(member.name(), failure.reason());
             }
         });
         return troubles;

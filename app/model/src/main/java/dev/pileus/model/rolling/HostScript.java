@@ -61,11 +61,12 @@ public record HostScript(Phrase way, List<Line> lines) {
     }
 
     public static HostScript of(RollingRequest request, MemberRun member) {
-        var host = request.access().of(member.name());
+
         var way =
-                switch (host.way()) {
+                switch (request.access().of(member.name()).way()) {
                     case SSH ->
-                            Templates.destination(host, member)
+                            request.access()
+                                    .destination(member.host())
                                     .map(destination -> Phrase.verbatim("ssh " + destination))
                                     .orElseGet(() -> Phrase.of("rolling.reach.nowhere"));
                     case THIS_COMPUTER -> Phrase.of("rolling.reach.here");
@@ -76,8 +77,7 @@ public record HostScript(Phrase way, List<Line> lines) {
                 steps(request).stream()
                         .filter(step -> member.step(step).isPresent())
                         .filter(step -> !request.template(step).isBlank())
-                        .map(step ->
-                                new Line(step, Templates.command(request.template(step), member)))
+                        .map(step -> new Line(step, member.host().command(request.template(step))))
                         .toList());
     }
 }

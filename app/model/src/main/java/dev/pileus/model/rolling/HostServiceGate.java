@@ -3,6 +3,7 @@ package dev.pileus.model.rolling;
 import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.forecast.ServiceDoubts;
 import dev.pileus.model.forecast.status.DoubtTexts;
+import dev.pileus.model.hosts.services.HostInquiry;
 import dev.pileus.model.hosts.services.HostService;
 import dev.pileus.model.hosts.services.HostServices;
 import dev.pileus.model.hosts.services.ServiceAnswer;
@@ -92,9 +93,8 @@ record HostServiceGate(RunContext context) {
                                 one.is(MemberRun.Step.CHECK, MemberRun.StepState.Status.SKIPPED))
                         .toList();
         var hosts =
-                new IdentifiedHosts(
-                        context.hosts(),
-                        run.request(),
+                new HostInquiry(
+                        context.jobs().hosts(run.request()),
                         image,
                         Names.ofMembers(waived),
                         context.cluster()::cephServices);

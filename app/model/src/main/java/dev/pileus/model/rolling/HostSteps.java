@@ -72,7 +72,7 @@ final class HostSteps {
 
     /// Starts the command on the hosts that are not handled by hand. The caller must have saved the
     /// step as running first.
-    static Map<MemberRun, HostRunner.JobState> send(
+    static Map<MemberRun, HostJobs.JobState> send(
             RunContext context, Step step, List<MemberRun> members) {
         var run = context.run();
         return context.cluster()
@@ -82,9 +82,9 @@ final class HostSteps {
                                 RunContext.forEach(
                                         reached(run, members),
                                         one ->
-                                                context.hosts()
+                                                context.jobs()
                                                         .start(
-                                                                new HostRunner.HostJob(
+                                                                new HostJobs.HostJob(
                                                                         run, one, step))));
     }
 
@@ -102,7 +102,7 @@ final class HostSteps {
         var states =
                 RunContext.forEach(
                         reached(run, running),
-                        one -> context.hosts().poll(new HostRunner.HostJob(run, one, step)));
+                        one -> context.jobs().poll(new HostJobs.HostJob(run, one, step)));
         if (record(step, states)) {
             return true;
         }
@@ -162,11 +162,11 @@ final class HostSteps {
                         ? "(umask 077; " + template + " > database-" + run.id() + ".sql)"
                         : template;
         return members.stream()
-                .collect(Collectors.toMap(MemberRun::name, one -> Templates.command(shown, one)));
+                .collect(Collectors.toMap(MemberRun::name, member -> member.host().command(shown)));
     }
 
     /// Saves the command states that the hosts have reported, and returns whether any has changed.
-    private boolean record(Step step, Map<MemberRun, HostRunner.JobState> states) {
+    private boolean record(Step step, Map<MemberRun, HostJobs.JobState> states) {
         var changes = new ArrayList<Consumer<RunDraft>>();
         states.forEach((member, state) -> change(step, member, state).ifPresent(changes::add));
         return !changes.isEmpty()
@@ -174,16 +174,16 @@ final class HostSteps {
     }
 
     private Optional<Consumer<RunDraft>> change(
-            Step step, MemberRun member, HostRunner.JobState state) {
+            Step step, MemberRun member, HostJobs.JobState state) {
         var name = member.name();
         boolean acknowledged = member.state(step).acknowledged();
         return switch (state) {
-            case HostRunner.JobState.Unreachable _ -> Optional.empty();
-            case HostRunner.JobState.Running() ->
+            case HostJobs.JobState.Unreachable _ -> Optional.empty();
+            case HostJobs.JobState.Running() ->
                     acknowledged
                             ? Optional.empty()
                             : Optional.of(draft -> draft.step(name, step, StepState::acknowledge));
-            case HostRunner.JobState.Absent() ->
+            case HostJobs.JobState.Absent() ->
                     Optional.of(draft ->
                             draft.step(
                                     name,
@@ -191,13 +191,13 @@ final class HostSteps {
                                     acknowledged
                                             ? failing(Phrase.of("rollingrun.host.lost"))
                                             : StepState::withdrawn));
-            case HostRunner.JobState.Ended(var code, var output) when code != 0 ->
+            case HostJobs.JobState.Ended(var code, var output) when code != 0 ->
                     Optional.of(draft ->
                             draft.step(
                                     name,
                                     step,
                                     failing(Phrase.of("rollingrun.host.exit", code, output))));
-            case HostRunner.JobState.Ended(_, var output) ->
+            case HostJobs.JobState.Ended(_, var output) ->
                     Optional.of(draft -> {
                         draft.step(
                                 name,
@@ -208,7 +208,7 @@ final class HostSteps {
                                                 context.now(),
                                                 Phrase.verbatim(output)));
                         if (step == Step.BACKUP) {
-                            var file = ShellHosts.backupFile(context.run(), member);
+                            var file = ShellJobs.backupFile(context.run(), member);
                             draft.note(
                                     new Remark(
                                             Tone.OK,
@@ -222,12 +222,12 @@ final class HostSteps {
         return state -> state.end(StepState.Status.FAILED, context.now(), why);
     }
 
-    private boolean await(Step step, Map<MemberRun, HostRunner.JobState> states) {
+    private boolean await(Step step, Map<MemberRun, HostJobs.JobState> states) {
         var gates = new ArrayList<Gate>();
         var lost = new ArrayList<String>();
         var running = new ArrayList<String>();
         states.forEach((member, state) -> {
-            if (state instanceof HostRunner.JobState.Unreachable(var why)) {
+            if (state instanceof HostJobs.JobState.Unreachable(var why)) {
                 lost.add(member.name());
                 gates.add(
                         Gate.unknown(

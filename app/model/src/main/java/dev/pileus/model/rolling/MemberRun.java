@@ -2,6 +2,7 @@ package dev.pileus.model.rolling;
 
 import dev.pileus.api.ClusterMember;
 import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.hosts.HostTarget;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.time.Instant;
@@ -194,5 +195,9 @@ public record MemberRun(
 
     MemberRun running(List<InstanceKey> others) {
         return new MemberRun(name, url, role, versionBefore, steps, others, boot);
+    }
+
+    public HostTarget host() {
+        return new HostTarget(name, url);
     }
 }

@@ -166,9 +166,7 @@ record PlanNotes(RollingRequest request, ClusterImage image, String socketMember
         return request.isByHand(name)
                 ? Phrase.of("rollingrun.note.backup.byHand")
                 : Phrase.of(
-                        "rollingrun.note.backup.host",
-                        name,
-                        Templates.directory(request, member.get()));
+                        "rollingrun.note.backup.host", name, request.stateDirectory(member.get()));
     }
 
     private List<String> reached(Way way) {

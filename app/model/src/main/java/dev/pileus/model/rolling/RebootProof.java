@@ -1,5 +1,6 @@
 package dev.pileus.model.rolling;
 
+import dev.pileus.model.hosts.HostReply;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.List;
@@ -41,9 +42,8 @@ final class RebootProof {
         var boot = member.boot().orElseThrow();
         var request = context.run().request();
         boolean byHand = request.isByHand(name);
-        var reply =
-                byHand ? new HostRunner.Reply.Fine("") : context.hosts().bootId(request, member);
-        if (!byHand && reply instanceof HostRunner.Reply.Fine(var id)) {
+        var reply = byHand ? new HostReply.Succeeded("") : context.jobs().bootId(request, member);
+        if (!byHand && reply instanceof HostReply.Succeeded(var id)) {
             return id.equals(boot.id()) ? same(name) : back(member, "rollingrun.proof.bootId");
         }
         var asked = context.now();
@@ -71,9 +71,7 @@ final class RebootProof {
                     : same(name);
         }
         var why =
-                reply instanceof HostRunner.Reply.Trouble(var trouble)
-                        ? trouble
-                        : Phrase.verbatim("");
+                reply instanceof HostReply.Failure failure ? failure.reason() : Phrase.verbatim("");
         return new Finding(State.AWAY, Phrase.of("rollingrun.proof.missing", name, why));
     }
 

@@ -1,5 +1,6 @@
 package dev.pileus.model.rolling;
 
+import dev.pileus.model.hosts.HostReply;
 import dev.pileus.model.rolling.Hold.Choice;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.MemberRun.StepState;
@@ -53,12 +54,12 @@ final class Reboots {
         }
         var request = context.run().request();
         var replies =
-                RunContext.<MemberRun, HostRunner.Reply>forEach(
+                RunContext.<MemberRun, HostReply>forEach(
                         members,
                         one ->
                                 request.isByHand(one.name())
-                                        ? new HostRunner.Reply.Fine("")
-                                        : context.hosts().bootId(request, one));
+                                        ? new HostReply.Succeeded("")
+                                        : context.jobs().bootId(request, one));
         var troubles = HostCheck.troubles(replies, _ -> false);
         if (!troubles.isEmpty()) {
             return check.hold(troubles, Step.REBOOT, true);
@@ -66,7 +67,7 @@ final class Reboots {
         var boots = new LinkedHashMap<MemberRun, MemberRun.Boot>();
         for (var entry : replies.entrySet()) {
             var member = entry.getKey();
-            var id = entry.getValue() instanceof HostRunner.Reply.Fine(var text) ? text : "";
+            var id = entry.getValue() instanceof HostReply.Succeeded(var text) ? text : "";
             if (member.boot().filter(earlier -> !earlier.id().equals(id)).isPresent()) {
                 // Sends no second reboot: the changed boot id shows that an earlier one took
                 // effect.
@@ -95,8 +96,8 @@ final class Reboots {
         var states = HostSteps.send(context, Step.REBOOT, List.copyOf(boots.keySet()));
         context.advance(draft ->
                 states.forEach((member, state) -> {
-                    if (!(state instanceof HostRunner.JobState.Unreachable
-                            || state instanceof HostRunner.JobState.Absent)) {
+                    if (!(state instanceof HostJobs.JobState.Unreachable
+                            || state instanceof HostJobs.JobState.Absent)) {
                         draft.step(member.name(), Step.REBOOT, StepState::acknowledge);
                     }
                 }));
@@ -155,11 +156,10 @@ final class Reboots {
                 || run.request().isByHand(member.name())) {
             return Optional.empty();
         }
-        return switch (context.hosts().poll(new HostRunner.HostJob(run, member, Step.REBOOT))) {
-            case HostRunner.JobState.Absent() when !member.state(Step.REBOOT).acknowledged() ->
+        return switch (context.jobs().poll(new HostJobs.HostJob(run, member, Step.REBOOT))) {
+            case HostJobs.JobState.Absent() when !member.state(Step.REBOOT).acknowledged() ->
                     Optional.of(StepState::withdrawn);
-            case HostRunner.JobState.Ended(var code, var output)
-                    when code > 0 && code < SIGNALLED ->
+            case HostJobs.JobState.Ended(var code, var output) when code > 0 && code < SIGNALLED ->
                     Optional.of(state ->
                             state.end(
                                     StepState.Status.FAILED,

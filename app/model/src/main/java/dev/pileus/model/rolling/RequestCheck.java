@@ -89,21 +89,21 @@ final class RequestCheck {
         var destination =
                 host.way() == Way.THIS_COMPUTER
                         ? ""
-                        : Templates.destination(host, member).orElse(member.name());
-        return List.of(host.way(), destination, Templates.directory(request, member));
+                        : request.access().destination(member.host()).orElse(member.name());
+        return List.of(host.way(), destination, request.stateDirectory(member));
     }
 
     private static boolean hasNoDestination(RollingRequest request, MemberRun member) {
         var host = request.access().of(member.name());
-        return host.way() == Way.SSH && Templates.destination(host, member).isEmpty();
+        return host.way() == Way.SSH && request.access().destination(member.host()).isEmpty();
     }
 
     private static boolean isSafeFromShellInjection(RollingRequest request, MemberRun member) {
-        return Templates.hasPlainValues(request.commands().stateDirectory(), member)
+        return member.host().isPlainIn(request.commands().stateDirectory())
                 && Stream.concat(
                                 member.steps().keySet().stream().map(request::template),
                                 Stream.of(request.commands().bootId()))
-                        .allMatch(template -> Templates.isSafeFromShellInjection(template, member));
+                        .allMatch(member.host()::isSafeIn);
     }
 
     private static void add(

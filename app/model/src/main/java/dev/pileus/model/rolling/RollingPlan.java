@@ -61,12 +61,12 @@ public record RollingPlan(
     /// Returns the command of a step with the member's name and address filled in; empty for a step
     /// that the API carries out.
     public String command(MemberRun member, Step step) {
-        return Templates.command(request.template(step), member);
+        return member.host().command(request.template(step));
     }
 
     /// Returns the `ssh` arguments for a member; empty if it is not reached by SSH, or its name is
     /// not a valid host name.
     public Optional<String> destination(MemberRun member) {
-        return Templates.destination(request.access().of(member.name()), member);
+        return request.access().destination(member.host());
     }
 }

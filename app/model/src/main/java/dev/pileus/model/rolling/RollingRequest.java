@@ -3,7 +3,6 @@ package dev.pileus.model.rolling;
 import dev.pileus.api.Product;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.hosts.HostAccess;
-import dev.pileus.model.hosts.HostAccess.Way;
 import dev.pileus.model.hosts.HostCommands;
 import dev.pileus.model.hosts.UpdateCommands;
 import dev.pileus.model.rolling.MemberRun.Step;
@@ -182,7 +181,12 @@ public record RollingRequest(
         };
     }
 
+    /// Returns the daemon's state directory on a member's host, unquoted.
+    String stateDirectory(MemberRun member) {
+        return member.host().fill(commands.stateDirectory().strip());
+    }
+
     boolean isByHand(String member) {
-        return access.of(member).way() == Way.BY_HAND;
+        return access.isByHand(member);
     }
 }

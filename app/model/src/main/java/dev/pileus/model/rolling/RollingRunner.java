@@ -5,15 +5,11 @@ import dev.pileus.model.cluster.Subscription;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.hosts.HostAccess;
 import dev.pileus.model.hosts.HostCommands;
-import dev.pileus.model.hosts.HostInquiry;
 import dev.pileus.model.rolling.Hold.Choice;
-import dev.pileus.model.text.Language;
-import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.RefusedException;
 import dev.pileus.model.text.Remark;
-import dev.pileus.model.text.Tone;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -33,13 +29,13 @@ public final class RollingRunner implements RollingControl {
     RollingRunner(
             RunStore store,
             ClusterAccess cluster,
-            HostRunner hosts,
+            HostJobs jobs,
             InstantSource time,
             Supplier<String> holder) {
         this.store = store;
         this.cluster = cluster;
         journal = new RunJournal(store::save);
-        context = new RunContext(journal, cluster, hosts, time, holder);
+        context = new RunContext(journal, cluster, jobs, time, holder);
     }
 
     /// Creates the runner of a connection, which must stay open until the runner is closed.
@@ -60,40 +56,9 @@ public final class RollingRunner implements RollingControl {
             InstantSource time,
             Supplier<ClusterImage> watched) {
         var store = RunStore.of(directory, connection);
-        var cluster = new ApiClusterAccess(connection, store, time, watched);
+        var cluster = new ApiClusterAccess(connection, directory, time, watched);
         return new RollingRunner(
-                store, cluster, new ShellHosts(connection.route()), time, ShellHosts::thisUser);
-    }
-
-    /// Returns the saved settings of a connection's hosts, and the way to ask them.
-    public static HostInquiry hosts(
-            ClusterConnection connection, Path directory, InstantSource time) {
-        return new SavedHosts(connection, RunStore.of(directory, connection), time);
-    }
-
-    /// Thrown when a request to the runner is refused or fails. Nothing has changed then.
-    public static sealed class RefusedException extends RuntimeException
-            permits RunJournal.UnsavedException {
-        private static final long serialVersionUID = 1L;
-
-        private final transient List<Remark> remarks;
-
-        RefusedException(List<Remark> remarks) {
-            super(
-                    remarks.getFirst()
-                            .sentences()
-                            .in(new Messages(Language.ENGLISH, Clock.systemUTC())));
-            this.remarks = List.copyOf(remarks);
-        }
-
-        RefusedException(Phrase why) {
-            this(List.of(new Remark(Tone.DANGER, why)));
-        }
-
-        /// Returns the reasons why the request was refused or has failed; at least one.
-        public List<Remark> remarks() {
-            return remarks;
-        }
+                store, cluster, ShellJobs.along(connection.route()), time, RunMarker::thisUser);
     }
 
     /// Returns the newest state; empty before [#load] or [#start], and if there is no run.

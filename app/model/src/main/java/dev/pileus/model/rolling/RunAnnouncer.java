@@ -7,6 +7,7 @@ import dev.pileus.model.history.WorkEntries;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.MemberRun.StepState;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.RefusedException;
 import dev.pileus.model.text.Tone;
 import java.time.Duration;
 import java.time.Instant;
@@ -78,7 +79,7 @@ final class RunAnnouncer {
                     context.cluster().publish(run, current, context.production())
                             ? Instant.MAX
                             : context.now().plus(RETRY);
-        } catch (RollingRunner.RefusedException failed) {
+        } catch (RefusedException failed) {
             LOG.debug("The progress was not published: {}", failed.getMessage());
             due = context.now().plus(RETRY);
         }

@@ -8,6 +8,7 @@ import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.RunState.Phase;
 import dev.pileus.model.rolling.RunState.Waiting;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.RefusedException;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.time.Duration;
@@ -33,7 +34,7 @@ import java.util.function.Supplier;
 record RunContext(
         RunJournal journal,
         ClusterAccess cluster,
-        HostRunner hosts,
+        HostJobs jobs,
         InstantSource time,
         Supplier<String> holder) {
     /// The key in [Hold#accepts] whose approval lets the run recreate its deleted marker profile.
@@ -217,7 +218,7 @@ record RunContext(
             } else if (!marker.get().run().equals(run().id())) {
                 gates.ask(marker.get().remark().sentences(), Set.of());
             }
-        } catch (RollingRunner.RefusedException unread) {
+        } catch (RefusedException unread) {
             gates.add(Gate.unknown(Gate.Kind.CLUSTER, unread.remarks().getFirst().sentences()));
         }
     }
@@ -229,10 +230,10 @@ record RunContext(
             cluster.claim(
                     new RunMarker(run().id(), holder.get(), Optional.of(run().startedAt())),
                     production);
-        } catch (RollingRunner.RefusedException failed) {
+        } catch (RefusedException failed) {
             var marker = cluster.marker().orElseThrow(() -> failed);
             if (!marker.run().equals(run().id())) {
-                throw new RollingRunner.RefusedException(List.of(marker.remark()));
+                throw new RefusedException(List.of(marker.remark()));
             }
         }
     }
@@ -251,7 +252,7 @@ record RunContext(
         var notes = new ArrayList<Remark>();
         try {
             cluster.release(run().id(), production());
-        } catch (RollingRunner.RefusedException failed) {
+        } catch (RefusedException failed) {
             notes.add(
                     new Remark(
                             Tone.CAUTION,

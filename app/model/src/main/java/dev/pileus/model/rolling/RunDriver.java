@@ -1,6 +1,7 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.model.files.WriterLock;
+import dev.pileus.model.text.RefusedException;
 import dev.pileus.model.text.Remark;
 import java.time.Duration;
 import java.util.List;
@@ -63,7 +64,7 @@ final class RunDriver implements AutoCloseable {
             }
         } catch (InterruptedException | CancellationException closed) {
             LOG.debug("The run is no longer driven");
-        } catch (RollingRunner.RefusedException unsaved) {
+        } catch (RefusedException unsaved) {
             LOG.warn("The run cannot go on: {}", unsaved.getMessage());
             why = unsaved.remarks();
         } catch (RuntimeException bug) {

@@ -1,6 +1,7 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.model.cluster.Subscription;
+import dev.pileus.model.text.RefusedException;
 import dev.pileus.model.text.Remark;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +29,7 @@ final class RunJournal {
 
     /// Thrown when the run's state could not be saved; the action recorded in that state must then
     /// not be started.
-    static final class UnsavedException extends RollingRunner.RefusedException {
+    static final class UnsavedException extends RefusedException {
         private static final long serialVersionUID = 1L;
 
         UnsavedException(List<Remark> remarks) {
@@ -63,7 +64,7 @@ final class RunJournal {
         requireNotCancelled();
         try {
             disk.accept(state);
-        } catch (RollingRunner.RefusedException failed) {
+        } catch (RefusedException failed) {
             requireNotCancelled();
             throw new UnsavedException(failed.remarks());
         }

@@ -4,6 +4,7 @@ import dev.pileus.model.rolling.Hold.Choice;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.RunState.Phase;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.RefusedException;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
@@ -64,7 +65,7 @@ final class RunMachine implements AutoCloseable {
             };
         } catch (RunJournal.UnsavedException unsaved) {
             throw unsaved;
-        } catch (RollingRunner.RefusedException refused) {
+        } catch (RefusedException refused) {
             return context.hold(
                     Hold.of(
                             Hold.Kind.FAILED,
@@ -144,7 +145,7 @@ final class RunMachine implements AutoCloseable {
         String file;
         try {
             file = context.cluster().dump(context.run().id());
-        } catch (RollingRunner.RefusedException failed) {
+        } catch (RefusedException failed) {
             var reason =
                     new Remark(
                             Tone.DANGER,

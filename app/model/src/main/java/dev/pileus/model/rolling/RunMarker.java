@@ -6,6 +6,8 @@ import dev.pileus.model.cluster.state.RunProgress;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
+import java.io.IOException;
+import java.net.InetAddress;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Map;
@@ -62,5 +64,15 @@ public record RunMarker(String run, String holder, Optional<Instant> since) {
                 since.map(start -> Phrase.of("rollingrun.marker.held.since", holder, start))
                         .orElseGet(() -> Phrase.of("rollingrun.marker.held", holder)),
                 Phrase.of("rollingrun.marker.held.detail"));
+    }
+
+    /// Returns the local user and host name as `user@computer`.
+    static String thisUser() {
+        var user = System.getProperty("user.name", "?");
+        try {
+            return user + "@" + InetAddress.getLocalHost().getHostName();
+        } catch (IOException nameless) {
+            return user;
+        }
     }
 }

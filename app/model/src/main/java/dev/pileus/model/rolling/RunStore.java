@@ -1,100 +1,47 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.base.DurableFiles;
-import dev.pileus.base.LimitedInput;
 import dev.pileus.base.Retry;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.connections.ClusterConnection;
-import dev.pileus.model.connections.Route;
 import dev.pileus.model.files.DamagedFiles;
 import dev.pileus.model.files.JsonFile;
 import dev.pileus.model.files.JsonFormat.DamagedException;
 import dev.pileus.model.files.JsonFormat.NewerException;
 import dev.pileus.model.files.WriterLock;
+import dev.pileus.model.hosts.ClusterKey;
+import dev.pileus.model.hosts.RunAccess;
 import dev.pileus.model.text.Phrase;
-import dev.pileus.trust.Fingerprint;
+import dev.pileus.model.text.RefusedException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.UUID;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Stores the newest rolling maintenance of one cluster, in the folder `rolling` of the console's
-/// configuration directory. Failures are [RollingRunner.RefusedException]s.
+/// configuration directory. Failures are [RefusedException]s.
 final class RunStore {
-    private static final Logger LOG = LoggerFactory.getLogger(RunStore.class);
 
     /// Tries several times, since another console takes the lock briefly to test whether the run is
     /// being executed.
     private static final Retry WHILE_LOCKED = Retry.every(Duration.ofMillis(50)).times(5);
 
     private final Path folder;
-    private final String cluster;
-    private final Optional<Path> alias;
+    private final ClusterKey cluster;
 
-    /// Creates the store whose files are named after the key `cluster`.
-    ///
-    /// @param alias a file in which the key is recorded, so that it can be found by the
-    ///   connection's address
-    RunStore(Path folder, String cluster, Optional<Path> alias) {
+    RunStore(Path folder, ClusterKey cluster) {
         this.folder = folder.toAbsolutePath().normalize();
         this.cluster = cluster;
-        this.alias = alias;
     }
 
-    /// Returns a cluster's store, keyed by its certificate fingerprint. Members that wait for an
-    /// update do not report it, so the pinned fingerprint or the connection's address is the
-    /// fallback.
     static RunStore of(Path directory, ClusterConnection connection) {
-        var folder = directory.resolve("rolling");
-        var address = connection.connection().endpoints().getFirst() + network(connection.route());
-        var name = UUID.nameUUIDFromBytes(address.getBytes(StandardCharsets.UTF_8));
-        var alias = folder.resolve(name + ".cluster");
-        var key =
-                Optional.of(connection.server().environment().certificateFingerprint())
-                        .filter(RunStore::isKey)
-                        .or(() -> connection.connection().pin().map(Fingerprint::hex))
-                        .or(() -> aliased(alias))
-                        .orElse(name.toString());
-        return new RunStore(folder, key, Optional.of(alias));
-    }
-
-    /// Distinguishes the networks in which a private address may repeat.
-    private static String network(Route route) {
-        return switch (route) {
-            case Route.Bastion(var host) -> " " + host;
-            case Route.Proxy proxy -> " " + proxy;
-            case Route.Environment _, Route.Direct _, Route.MemberSocket _ -> "";
-        };
-    }
-
-    private static boolean isKey(String text) {
-        return text.matches("[0-9a-f]{1,128}");
-    }
-
-    private static Optional<String> aliased(Path alias) {
-        try {
-            return Optional.of(LimitedInput.smallText(alias)).filter(RunStore::isKey);
-        } catch (IOException none) {
-            return Optional.empty();
-        }
+        return new RunStore(
+                directory.resolve(RunAccess.FOLDER), ClusterKey.of(directory, connection));
     }
 
     Path file() {
-        return folder.resolve(cluster + ".json");
-    }
-
-    Path hostFile() {
-        return folder.resolveSibling("hosts").resolve(cluster + ".json");
-    }
-
-    /// Returns the request of the saved run. Unlike [#load], it leaves a damaged file where it is.
-    Optional<RollingRequest> lastRequest() {
-        return json().readIfUsable().map(RunState::request);
+        return folder.resolve(cluster.name() + ".json");
     }
 
     Optional<RunState> load() {
@@ -145,21 +92,8 @@ final class RunStore {
         var lock =
                 tryLock(WHILE_LOCKED)
                         .orElseThrow(() -> refused(Phrase.of("rollingrun.refused.locked")));
-        rememberKey();
+        cluster.remember();
         return lock;
-    }
-
-    /// Records the key under the connection's address, for when the cluster cannot tell it.
-    void rememberKey() {
-        alias.filter(file -> !aliased(file).equals(Optional.of(cluster))).ifPresent(this::remember);
-    }
-
-    private void remember(Path file) {
-        try {
-            DurableFiles.writePrivate(file, cluster);
-        } catch (IOException failed) {
-            LOG.warn("Cannot write {}", file, failed);
-        }
     }
 
     /// Returns whether a console holds the run's lock. Creates no lock file if there was never a
@@ -174,7 +108,7 @@ final class RunStore {
     }
 
     private JsonFile<RunState> json() {
-        return new JsonFile<>(file(), RunFile.FORMAT, folder.resolve(cluster + ".lock"));
+        return new JsonFile<>(file(), RunFile.FORMAT, folder.resolve(cluster.name() + ".lock"));
     }
 
     private Optional<WriterLock> tryLock(Retry attempts) {
@@ -193,6 +127,6 @@ final class RunStore {
     }
 
     private static RuntimeException refused(Phrase why) {
-        return new RollingRunner.RefusedException(why);
+        return new RefusedException(why);
     }
 }

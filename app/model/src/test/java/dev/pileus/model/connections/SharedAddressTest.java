@@ -9,7 +9,7 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.history.HistoryFolder;
 import dev.pileus.model.hosts.HostAccess;
 import dev.pileus.model.hosts.HostSettings;
-import dev.pileus.model.rolling.RollingRunner;
+import dev.pileus.model.hosts.SavedHosts;
 import dev.pileus.trust.Authority;
 import dev.pileus.trust.ClientCertificates;
 import dev.pileus.trust.Fingerprint;
@@ -101,10 +101,9 @@ class SharedAddressTest {
     void unpinnedOnesKeepTheirOwnHostAccess() {
         try (var east = open("east", certified("east.test"));
                 var west = open("west", certified("west.test"))) {
-            RollingRunner.hosts(east, directory, InstantSource.system())
+            new SavedHosts(east, directory)
                     .save(new HostSettings(HostAccess.ssh("me@{address}"), "/srv", Set.of(), ""));
-            assertThat(RollingRunner.hosts(west, directory, InstantSource.system()).saved())
-                    .isEmpty();
+            assertThat(new SavedHosts(west, directory).saved()).isEmpty();
         }
     }
 

@@ -3,9 +3,8 @@ package dev.pileus.model.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Product;
-import dev.pileus.model.repair.StandInHost;
+import dev.pileus.base.Subprocess;
 import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,17 +25,20 @@ class AdminCommandsTest {
     /// With a shell function in place of `systemctl`.
     @ParameterizedTest
     @CsvSource({"true", "false"})
-    void startsTheStartupUnitOfIncusWhereItExists(boolean exists, @TempDir Path folder)
-            throws Exception {
+    void startsTheStartupUnitOfIncusWhereItExists(boolean exists) throws Exception {
         var systemctl =
                 "systemctl() { if [ $1 = cat ]; then %s; else echo \"$*\"; fi; }; "
                         .formatted(exists);
 
         var result =
-                new StandInHost(folder)
-                        .run(systemctl + AdminCommands.usual(Product.INCUS).start(), "");
+                Subprocess.start(
+                                new ProcessBuilder(
+                                        "sh",
+                                        "-c",
+                                        systemctl + AdminCommands.usual(Product.INCUS).start()))
+                        .await();
 
-        assertThat(result.isDone()).isTrue();
+        assertThat(result.code()).isZero();
         assertThat(result.output()).contains("start --no-block incus.socket incus.service");
         assertThat(result.output().contains("start --no-block incus-startup")).isEqualTo(exists);
     }

@@ -109,11 +109,17 @@ class HostCommandsTest {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
     }
 
-    private MemberShell.Result run(String command) throws IOException, InterruptedException {
+    private record Result(int exitCode, String output) {
+        boolean isDone() {
+            return exitCode == 0;
+        }
+    }
+
+    private Result run(String command) throws IOException, InterruptedException {
         var builder = new ProcessBuilder("/bin/sh", "-c", command).redirectErrorStream(true);
         builder.environment().put("PATH", programs.toString());
         var process = builder.start();
         var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return new MemberShell.Result(process.waitFor(), output.strip());
+        return new Result(process.waitFor(), output.strip());
     }
 }

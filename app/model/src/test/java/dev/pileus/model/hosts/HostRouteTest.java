@@ -2,14 +2,11 @@ package dev.pileus.model.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.api.Product;
 import dev.pileus.client.route.SshHost;
 import dev.pileus.model.connections.Route;
-import dev.pileus.model.repair.Inspection;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import java.time.Clock;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -47,13 +44,8 @@ class HostRouteTest {
         var shell = proxy.shell("root@127.0.0.1");
         assertThat(shell).isNotInstanceOf(MemberShell.class);
 
-        var result = shell.run("true", "");
-
-        assertThat(shell.hasNoConnection(result)).isTrue();
-        var attempt =
-                (Inspection.Attempt.Failed)
-                        Inspection.run(shell, AdminCommands.usual(Product.INCUS), "", List.of());
-        assertThat(new Messages(Language.JAPANESE, Clock.systemUTC()).text(attempt.advice()))
+        var failure = (HostReply.Unusable) shell.run("true", "");
+        assertThat(new Messages(Language.JAPANESE, Clock.systemUTC()).text(failure.reason()))
                 .contains("プロキシ", "-J none");
         assertThat(proxy.shell("alias")).isEqualTo(new MemberShell("alias"));
     }

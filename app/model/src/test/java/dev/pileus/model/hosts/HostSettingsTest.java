@@ -6,8 +6,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class HostSettingsTest {
-    private static final MemberPlaceholders M2 =
-            new MemberPlaceholders("m2", "https://10.0.0.2:8443");
+    private static final HostTarget M2 = new HostTarget("m2", "https://10.0.0.2:8443");
     private static final HostAccess USUAL = HostAccess.ssh("me@{address}");
 
     @Test

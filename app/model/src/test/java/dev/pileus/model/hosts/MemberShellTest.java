@@ -22,10 +22,8 @@ class MemberShellTest {
     void rootRunsThemItself() throws Exception {
         assumeTrue(isRoot(), "needs root");
 
-        var result = new MemberShell("").run(COMMAND);
-
-        assertThat(result.output()).isEqualTo("two words|it's|");
-        assertThat(result.exitCode()).isEqualTo(7);
+        assertThat(new MemberShell("").run(COMMAND, ""))
+                .isEqualTo(new HostReply.Exited(7, "two words|it's|"));
     }
 
     @Test
@@ -33,7 +31,7 @@ class MemberShellTest {
         assumeTrue(isRoot(), "needs root");
         var input = "x".repeat(1 << 20);
 
-        assertThat(new MemberShell("").run("cat", input).output()).isEqualTo(input);
+        assertThat(new MemberShell("").run("cat", input)).isEqualTo(new HostReply.Succeeded(input));
     }
 
     /// With a `sudo` that only says that it was asked.

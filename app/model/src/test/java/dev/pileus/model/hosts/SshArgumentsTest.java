@@ -37,4 +37,11 @@ class SshArgumentsTest {
                 .isEqualTo("-i 'a b' \"my name@fd00::1\"");
         assertThat(SshArguments.withHost("-p 22 old ", "new")).isEqualTo("-p 22 new");
     }
+
+    @Test
+    void reachesOtherHostsWithTheSameUserAndOptions() {
+        assertThat(SshArguments.withHost("-p 22 root@10.0.0.1", "10.0.0.2"))
+                .isEqualTo("-p 22 root@10.0.0.2");
+        assertThat(SshArguments.withHost("node1", "node2")).isEqualTo("node2");
+    }
 }

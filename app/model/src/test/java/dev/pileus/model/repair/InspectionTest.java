@@ -3,8 +3,12 @@ package dev.pileus.model.repair;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Product;
+import dev.pileus.model.connections.Route;
+import dev.pileus.model.hosts.AdminCommands;
+import dev.pileus.model.hosts.HostRoute;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
 import dev.pileus.model.repair.Inspection.Attempt;
+import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -80,5 +84,16 @@ class InspectionTest {
     private static Attempt inspect(StandInHost host, String chosen) throws Exception {
         var spare = new DatabaseMember("spare", "https://10.0.0.4:8443", "", Optional.empty());
         return Inspection.run(host, StandInHost.commands(Product.INCUS), chosen, List.of(spare));
+    }
+
+    @Test
+    void explainsWhyAnAddressBehindAProxyIsNotTried() throws Exception {
+        var shell = new HostRoute(Route.parse("socks5://proxy:1080")).shell("root@127.0.0.1");
+
+        var attempt =
+                (Inspection.Attempt.Failed)
+                        Inspection.run(shell, AdminCommands.usual(Product.INCUS), "", List.of());
+
+        assertThat(attempt.advice()).isEqualTo(Phrase.of("repair.ssh.behindProxy", shell.host()));
     }
 }

@@ -20,6 +20,7 @@ import dev.pileus.model.cluster.state.OwnWork;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.hosts.AdminCommands;
 import dev.pileus.model.hosts.CommandShell;
+import dev.pileus.model.hosts.HostReply;
 import dev.pileus.model.hosts.MemberShell;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
 import dev.pileus.testkit.FreePorts;
@@ -114,11 +115,7 @@ class LxdRepairIT {
                     .atMost(TIMEOUT)
                     .pollInterval(Duration.ofMillis(500))
                     .untilAsserted(() ->
-                            assertThat(
-                                            RaftMembers.parse(
-                                                            host.run(host.commands().show(), "")
-                                                                    .output())
-                                                    .holders())
+                            assertThat(RaftMembers.parse(host.raft()).holders())
                                     .hasSameSizeAs(cluster.members())
                                     .allMatch(node -> DatabaseMember.of(node).hasCopy())
                                     .filteredOn(node -> node.role().equals("voter"))
@@ -162,8 +159,14 @@ class LxdRepairIT {
                     Product.LXD, cluster.daemonProgram().toString(), STATE, "stop", "start");
         }
 
+        String raft() throws IOException, InterruptedException {
+            var reply = run(commands().show(), "");
+            assertThat(reply).isInstanceOf(HostReply.Succeeded.class);
+            return ((HostReply.Succeeded) reply).output();
+        }
+
         @Override
-        public MemberShell.Result run(String command, String input)
+        public HostReply run(String command, String input)
                 throws IOException, InterruptedException {
             switch (command) {
                 case "stop" -> {
@@ -179,7 +182,7 @@ class LxdRepairIT {
                     return new MemberShell("").run(command.replace(STATE, state), input);
                 }
             }
-            return new MemberShell.Result(0, "");
+            return new HostReply.Succeeded("");
         }
     }
 }

@@ -9,7 +9,6 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.hosts.AdminCommands;
-import dev.pileus.model.hosts.MemberShell;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
 import dev.pileus.model.repair.RaftMembers.Holder;
 import java.io.IOException;
@@ -85,13 +84,6 @@ class RaftMembersTest {
                 .containsExactly(
                         new Holder("010", "10.0.0.1:8443", "voter"),
                         new Holder("no", "[fd00::b]:8443", "spare"));
-    }
-
-    @Test
-    void sshReachesTheOthersAlike() {
-        assertThat(new MemberShell("-p 22 root@10.0.0.1").at("10.0.0.2"))
-                .isEqualTo(new MemberShell("-p 22 root@10.0.0.2"));
-        assertThat(new MemberShell("node1").at("node2")).isEqualTo(new MemberShell("node2"));
     }
 
     @Test

@@ -15,7 +15,7 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.hosts.AdminCommands;
 import dev.pileus.model.hosts.CommandShell;
-import dev.pileus.model.hosts.MemberShell;
+import dev.pileus.model.hosts.HostReply;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -123,8 +123,7 @@ public record StandInHost(Path folder) implements CommandShell {
 
     /// Prints a warning before the output, as `ssh` does.
     @Override
-    public MemberShell.Result run(String command, String input)
-            throws IOException, InterruptedException {
+    public HostReply run(String command, String input) throws IOException, InterruptedException {
         write("input", input);
         var process =
                 new ProcessBuilder("sh", "-c", "echo Warning: new host >&2; " + command)
@@ -133,7 +132,7 @@ public record StandInHost(Path folder) implements CommandShell {
                         .redirectErrorStream(true)
                         .start();
         var output = new String(process.getInputStream().readAllBytes(), UTF_8);
-        return new MemberShell.Result(process.waitFor(), output.strip());
+        return HostReply.of(process.waitFor(), output.strip());
     }
 
     /// Runs a plan, and cancels it once a number of steps is done.

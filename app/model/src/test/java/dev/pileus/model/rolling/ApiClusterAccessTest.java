@@ -19,6 +19,7 @@ import dev.pileus.model.connections.OwnIdentity;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.RefusedException;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import dev.pileus.trust.ClientCertificates;
@@ -57,12 +58,7 @@ class ApiClusterAccessTest {
                         own,
                         time);
         connection = ((Opening.Opened) connector.openUnanswered(saved)).cluster();
-        access =
-                new ApiClusterAccess(
-                        connection,
-                        new RunStore(directory, "abc", Optional.empty()),
-                        time,
-                        ClusterImage::nothing);
+        access = new ApiClusterAccess(connection, directory, time, ClusterImage::nothing);
     }
 
     @AfterEach
@@ -79,7 +75,7 @@ class ApiClusterAccessTest {
         assertThat(access.refusals(confirmed)).containsExactly(refusal);
         assertThatThrownBy(() -> access.guarded(confirmed, runs::incrementAndGet))
                 .isInstanceOfSatisfying(
-                        RollingRunner.RefusedException.class,
+                        RefusedException.class,
                         refused -> assertThat(refused.remarks()).containsExactly(refusal));
         assertThat(runs).hasValue(0);
     }

@@ -18,11 +18,16 @@ import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.forecast.maintenance.EvacuationPlan;
 import dev.pileus.model.health.CephSurvey;
+import dev.pileus.model.hosts.HostAccess;
+import dev.pileus.model.hosts.HostReply;
+import dev.pileus.model.hosts.Hosts;
 import dev.pileus.model.hosts.services.HostStatements;
+import dev.pileus.model.hosts.services.RecordedHosts;
 import dev.pileus.model.members.MemberMaintenance;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.VersionBoard.Standing;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.RefusedException;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.time.Duration;
@@ -47,7 +52,7 @@ import java.util.stream.Stream;
 
 /// A cluster and its hosts in memory, in which everything takes a few ticks. It runs every command
 /// that it is sent, and records each one that a gate should have prevented.
-final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
+final class FakeCluster implements ClusterAccess, HostJobs, InstantSource {
     volatile boolean loginEnded;
     Optional<SshProblem> tunnel = Optional.empty();
 
@@ -84,10 +89,11 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
     Optional<Phrase> restoreRefusal = Optional.empty();
     boolean tellsUptime = true;
     String leader = "m1";
-    BiFunction<String, String, Reply> scripts =
-            (_, _) -> new Reply.Trouble(Phrase.verbatim("not found"));
+    BiFunction<String, String, HostReply> scripts =
+            (_, _) -> new HostReply.Unusable(Phrase.verbatim("not found"));
     FakeCeph ceph = new FakeCeph();
 
+    private final Map<String, String> urls = new HashMap<>();
     private final Map<String, Instant> booted = new HashMap<>();
     private final Map<String, String> underway = new HashMap<>();
     private final Map<String, JobState> jobs = new HashMap<>();
@@ -99,6 +105,10 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
     FakeCluster(int size) {
         names = IntStream.rangeClosed(1, size).mapToObj(number -> "m" + number).toList();
         names.forEach(name -> booted.put(name, Instant.EPOCH));
+        Scene.of(Software.INCUS_NEWEST, names.toArray(String[]::new))
+                .image()
+                .members()
+                .forEach(member -> urls.put(member.name(), member.member().url()));
     }
 
     synchronized void tick() {
@@ -141,8 +151,18 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
     }
 
     @Override
-    public Reply run(RollingRequest request, MemberRun member, String script) {
-        return scripts.apply(member.name(), script);
+    public Hosts hosts(RollingRequest request) {
+        var access = HostAccess.ssh("{member}");
+        for (var name : names.stream().filter(request::isByHand).toList()) {
+            access = access.with(name, HostAccess.Host.BY_HAND);
+        }
+        return RecordedHosts.hosts(access, this::answer);
+    }
+
+    private HostReply answer(String member, String script) {
+        return RecordedHosts.asksIdentity(script)
+                ? identity(member)
+                : scripts.apply(member, script);
     }
 
     private boolean isHalfUpdated() {
@@ -253,7 +273,7 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
     @Override
     public synchronized void claim(RunMarker wanted, boolean production) {
         if (marker.isPresent()) {
-            throw new RollingRunner.RefusedException(Phrase.verbatim("exists"));
+            throw new RefusedException(Phrase.verbatim("exists"));
         }
         marker = Optional.of(wanted);
     }
@@ -261,7 +281,7 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
     @Override
     public synchronized boolean publish(String run, RunProgress progress, boolean production) {
         if (refusesProgress) {
-            throw new RollingRunner.RefusedException(Phrase.verbatim("no leader"));
+            throw new RefusedException(Phrase.verbatim("no leader"));
         }
         return marker.filter(held -> held.run().equals(run)).isPresent() && published.add(progress);
     }
@@ -357,22 +377,21 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
         throw new AssertionError("Only a connection over a unix socket may ask for a dump");
     }
 
-    private boolean isReached(MemberRun member) {
-        return !down.contains(member.name()) && !withoutSsh.contains(member.name());
+    private boolean isReached(String member) {
+        return !down.contains(member) && !withoutSsh.contains(member);
+    }
+
+    private synchronized HostReply identity(String member) {
+        return isReached(member)
+                ? RecordedHosts.identity(urls.getOrDefault(member, ""))
+                : new HostReply.Unusable(Phrase.verbatim("no route"));
     }
 
     @Override
-    public synchronized Reply identify(RollingRequest request, MemberRun member) {
-        return isReached(member)
-                ? new Reply.Fine("")
-                : new Reply.Trouble(Phrase.verbatim("no route"));
-    }
-
-    @Override
-    public synchronized Reply bootId(RollingRequest request, MemberRun member) {
-        return isReached(member)
-                ? new Reply.Fine(bootedAt(member.name()).toString())
-                : identify(request, member);
+    public synchronized HostReply bootId(RollingRequest request, MemberRun member) {
+        return isReached(member.name())
+                ? new HostReply.Succeeded(bootedAt(member.name()).toString())
+                : identity(member.name());
     }
 
     @Override
@@ -409,7 +428,7 @@ final class FakeCluster implements ClusterAccess, HostRunner, InstantSource {
 
     @Override
     public synchronized JobState poll(HostJob job) {
-        return isReached(job.member())
+        return isReached(job.member().name())
                 ? jobs.getOrDefault(key(job), new JobState.Absent())
                 : new JobState.Unreachable(Phrase.verbatim("no route"));
     }

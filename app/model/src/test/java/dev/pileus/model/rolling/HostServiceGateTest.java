@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.forecast.EvacuationMode;
+import dev.pileus.model.hosts.HostReply;
 import dev.pileus.model.hosts.services.HostStatements;
 import dev.pileus.model.hosts.services.RecordedHosts;
 import dev.pileus.model.rolling.Hold.Choice;
@@ -59,7 +60,7 @@ class HostServiceGateTest {
                         assertThat(script)
                                 .containsPattern("osd ok-to-stop '?" + (host.equals("m4") ? 1 : 2));
                     }
-                    return new HostRunner.Reply.Fine(
+                    return new HostReply.Succeeded(
                             RecordedHosts.ceph(
                                     host,
                                     script,
@@ -73,7 +74,7 @@ class HostServiceGateTest {
         ceph(() -> false);
         cluster.scripts =
                 (host, script) ->
-                        new HostRunner.Reply.Fine(
+                        new HostReply.Succeeded(
                                 RecordedHosts.ceph(
                                         host,
                                         script,
@@ -132,7 +133,7 @@ class HostServiceGateTest {
         console.until(_ -> !cluster.done(Step.EVACUATE).isEmpty());
         cluster.scripts =
                 (host, script) ->
-                        new HostRunner.Reply.Fine(
+                        new HostReply.Succeeded(
                                 RecordedHosts.ceph(host, script, RecordedHosts.HEALTHY, 124));
         assertThat(console.reason()).contains("Ceph does not answer");
         assertThat(console.paused().choices()).doesNotContain(Choice.APPROVE);

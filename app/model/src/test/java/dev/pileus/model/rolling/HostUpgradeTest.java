@@ -8,6 +8,7 @@ import dev.pileus.model.hosts.UpdateCommands;
 import dev.pileus.model.rolling.Hold.Choice;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.RollingRequest.Job;
+import dev.pileus.model.text.RefusedException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -97,7 +98,7 @@ class HostUpgradeTest {
         assertThatThrownBy(() ->
                         Decisions.amend(
                                 console.context(), request.access(), commands.withUpdate("mine")))
-                .isInstanceOf(RollingRunner.RefusedException.class);
+                .isInstanceOf(RefusedException.class);
         Decisions.amend(
                 console.context(),
                 request.access(),

@@ -2,12 +2,16 @@ package dev.pileus.model.rolling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.hosts.ClusterKey;
+import dev.pileus.model.hosts.RunAccess;
 import dev.pileus.model.rolling.Hold.Choice;
 import dev.pileus.model.rolling.RollingRequest.Job;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -41,5 +45,18 @@ class ReleasedRunsTest {
         assertThat(run.status()).isEqualTo(RunState.Status.FINISHED);
         assertThat(run.leftBehind()).isEmpty();
         assertThat(cluster.marker).isEmpty();
+    }
+
+    @Test
+    void offersTheHostAccessOfAReleasedAndOfANewRun(@TempDir Path folder) throws IOException {
+        var run = ReleasedRuns.pausedMidway(new FakeCluster(3), Job.UPDATE_AND_REBOOT).run();
+        var request = run.request();
+        var expected = new RunAccess(request.access(), request.commands().stateDirectory());
+        var store = new RunStore(folder, new ClusterKey("abc", Optional.empty()));
+        store.save(run);
+
+        assertThat(RunAccess.read(FOLDER.resolve(ReleasedRuns.fileName(Job.UPDATE_AND_REBOOT))))
+                .contains(expected);
+        assertThat(RunAccess.read(store.file())).contains(expected);
     }
 }

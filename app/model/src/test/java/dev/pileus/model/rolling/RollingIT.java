@@ -31,6 +31,7 @@ import dev.pileus.model.rolling.VersionBoard.Standing;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.RefusedException;
 import dev.pileus.model.text.Remark;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.Incus6Cluster;
@@ -160,7 +161,7 @@ class RollingIT {
             assertThat(run.versions().oneVersion().orElseThrow()).startsWith("7.0.");
             assertThat(hosts.updates()).containsExactlyInAnyOrderElementsOf(names(cluster));
             assertThat(api.instances().state("default", "web").pid()).isEqualTo(pid);
-            assertDump(Path.of(ShellHosts.backupFile(run, run.members().getFirst())));
+            assertDump(Path.of(ShellJobs.backupFile(run, run.members().getFirst())));
             assertThat(runner.marker()).isEmpty();
         }
     }
@@ -197,7 +198,7 @@ class RollingIT {
                 var image =
                         new ApiClusterAccess(
                                         connection,
-                                        RunStore.of(directory, connection),
+                                        directory,
                                         InstantSource.system(),
                                         ClusterImage::nothing)
                                 .survey()
@@ -285,18 +286,15 @@ class RollingIT {
             start(runner, byHand("m2", hosts));
 
             assertThatThrownBy(() -> other.start(earlier, false))
-                    .hasMessageContaining(ShellHosts.thisUser());
+                    .hasMessageContaining(RunMarker.thisUser());
             assertThat(other.plan(earlier.request()).obstacles())
                     .contains(other.marker().orElseThrow().remark());
             var access =
                     new ApiClusterAccess(
-                            connection,
-                            RunStore.of(elsewhere, connection),
-                            InstantSource.system(),
-                            ClusterImage::nothing);
+                            connection, elsewhere, InstantSource.system(), ClusterImage::nothing);
             assertThatThrownBy(() ->
                             access.claim(new RunMarker("other", "x", Optional.empty()), false))
-                    .isInstanceOf(RollingRunner.RefusedException.class);
+                    .isInstanceOf(RefusedException.class);
 
             until(
                     runner,

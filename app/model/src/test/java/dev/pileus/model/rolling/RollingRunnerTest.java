@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
+import dev.pileus.model.hosts.ClusterKey;
 import dev.pileus.model.rolling.Hold.Choice;
 import dev.pileus.model.rolling.RollingRequest.Job;
 import dev.pileus.model.rolling.RunState.Status;
@@ -23,7 +24,7 @@ class RollingRunnerTest {
     @TempDir Path directory;
 
     private RunStore store(String computer) {
-        return new RunStore(directory.resolve(computer), "abc", Optional.empty());
+        return new RunStore(directory.resolve(computer), new ClusterKey("abc", Optional.empty()));
     }
 
     private RollingRunner runner(String computer) {

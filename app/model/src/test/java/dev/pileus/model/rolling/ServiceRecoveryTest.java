@@ -2,6 +2,7 @@ package dev.pileus.model.rolling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.hosts.HostReply;
 import dev.pileus.model.hosts.services.HostStatements;
 import dev.pileus.model.hosts.services.RecordedHosts;
 import dev.pileus.model.rolling.Hold.Choice;
@@ -36,7 +37,7 @@ class ServiceRecoveryTest {
         cluster.statements = new HostStatements(Set.of(), "in-sync", Optional.empty());
         cluster.scripts =
                 (host, _) ->
-                        new HostRunner.Reply.Fine(
+                        new HostReply.Succeeded(
                                 RecordedHosts.output(
                                         RecordedHosts.reply(
                                                 "gate",
@@ -55,7 +56,7 @@ class ServiceRecoveryTest {
         cluster.scripts =
                 (host, script) -> {
                     var output = RecordedHosts.ceph(host, script, RecordedHosts.HEALTHY, 0);
-                    return new HostRunner.Reply.Fine(
+                    return new HostReply.Succeeded(
                             cluster.done(Step.REBOOT).contains(host)
                                     ? output.replace("ceph-osd", "")
                                     : output);

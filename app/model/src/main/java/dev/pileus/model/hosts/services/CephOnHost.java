@@ -22,7 +22,8 @@ import tools.jackson.databind.JsonNode;
 /// @param client the beginning of its command lines
 /// @param nodes the output of `ceph node ls`
 /// @param health the output of `ceph health detail`
-record CephOnHost(HostShells hosts, String member, String client, JsonNode nodes, JsonNode health) {
+record CephOnHost(
+        HostInquiry hosts, String member, String client, JsonNode nodes, JsonNode health) {
     private static final List<String> CLIENTS =
             List.of("microceph.ceph", "ceph", "cephadm shell -- ceph");
 
@@ -57,23 +58,23 @@ record CephOnHost(HostShells hosts, String member, String client, JsonNode nodes
     /// Finds a client, on the member's host if possible. Empty if it hangs, as it does while the
     /// monitors have no quorum.
     ///
-    /// @throws HostShells.UnreachableException if no host has a working client
+    /// @throws HostInquiry.UnreachableException if no host has a working client
     static Optional<CephOnHost> find(
-            ClusterImage image, String member, String cluster, HostShells hosts) {
+            ClusterImage image, String member, String cluster, HostInquiry hosts) {
         var others = image.members().stream().filter(MemberImage::answers).map(MemberImage::name);
-        var failures = new ArrayList<HostShells.UnreachableException>();
+        var failures = new ArrayList<HostInquiry.UnreachableException>();
         for (var host :
                 Stream.concat(Stream.of(member), others).distinct().limit(MOST_HOSTS).toList()) {
             try {
                 return on(host, cluster, hosts);
-            } catch (HostShells.UnreachableException unusable) {
+            } catch (HostInquiry.UnreachableException unusable) {
                 failures.add(unusable);
             }
         }
         throw failures.getFirst();
     }
 
-    private static Optional<CephOnHost> on(String member, String cluster, HostShells hosts) {
+    private static Optional<CephOnHost> on(String member, String cluster, HostInquiry hosts) {
         var clients =
                 cluster.equals(HostStatements.CEPH)
                         ? CLIENTS
@@ -99,7 +100,7 @@ record CephOnHost(HostShells hosts, String member, String client, JsonNode nodes
             }
         }
         // A client that is not installed ends with 127, and says the least.
-        throw new HostShells.UnreachableException(
+        throw new HostInquiry.UnreachableException(
                 replies.values().stream()
                         .filter(one -> one.exitCode() != 127)
                         .findFirst()
@@ -124,7 +125,7 @@ record CephOnHost(HostShells hosts, String member, String client, JsonNode nodes
         } catch (JacksonException unreadable) {
             // Reported below, with the output.
         }
-        throw new HostShells.UnreachableException(
+        throw new HostInquiry.UnreachableException(
                 Phrase.of("rollingrun.host.unexpected", ScriptReply.line(reply.output())));
     }
 
@@ -161,7 +162,7 @@ record CephOnHost(HostShells hosts, String member, String client, JsonNode nodes
     /// Returns whether an active or standby manager runs besides those with these ids. Ceph has no
     /// `ok-to-stop` for managers, and `node ls` does not tell which of them run.
     ///
-    /// @throws HostShells.UnreachableException if Ceph does not answer
+    /// @throws HostInquiry.UnreachableException if Ceph does not answer
     boolean hasManagerBesides(List<String> ids) {
         var script = "say mgr timeout 18 %s mgr stat --format json".formatted(client);
         var managers =

@@ -44,7 +44,7 @@ record DaemonStartService() implements HostService {
     }
 
     @Override
-    public ServiceAnswer ask(ClusterImage image, String member, HostShells hosts) {
+    public ServiceAnswer ask(ClusterImage image, String member, HostInquiry hosts) {
         return without(image, List.of(member))
                 .orElse(ServiceAnswer.of(State.YES, "services.start.fine", member));
     }

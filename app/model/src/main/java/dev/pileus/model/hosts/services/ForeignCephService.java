@@ -69,7 +69,7 @@ record ForeignCephService() implements HostService {
     }
 
     @Override
-    public ServiceAnswer ask(ClusterImage image, String member, HostShells hosts) {
+    public ServiceAnswer ask(ClusterImage image, String member, HostInquiry hosts) {
         var replies = ScriptReply.run(hosts, member, HOST);
         var name = ScriptReply.in(replies, "name").output();
         var processes =

@@ -28,6 +28,6 @@ public interface HostService {
 
     /// Asks whether the service works without one member. Blocks, and changes nothing.
     ///
-    /// @throws HostShells.UnreachableException if the member's host cannot be used
-    ServiceAnswer ask(ClusterImage image, String member, HostShells hosts);
+    /// @throws HostInquiry.UnreachableException if the member's host cannot be used
+    ServiceAnswer ask(ClusterImage image, String member, HostInquiry hosts);
 }

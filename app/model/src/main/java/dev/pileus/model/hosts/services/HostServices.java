@@ -79,7 +79,7 @@ public final class HostServices {
             List<HostService> services,
             ClusterImage image,
             String member,
-            HostShells hosts,
+            HostInquiry hosts,
             InstantSource time)
             throws InterruptedException {
         var answers = new ConcurrentHashMap<HostAnswers.Question, ServiceAnswer>();
@@ -95,10 +95,10 @@ public final class HostServices {
     }
 
     private static ServiceAnswer ask(
-            HostService service, ClusterImage image, String member, HostShells hosts) {
+            HostService service, ClusterImage image, String member, HostInquiry hosts) {
         try {
             return service.ask(image, member, hosts);
-        } catch (HostShells.UnreachableException unreached) {
+        } catch (HostInquiry.UnreachableException unreached) {
             return ServiceAnswer.of(
                     State.UNKNOWN, "services.failed." + service.id(), unreached.why());
         }

@@ -5,7 +5,9 @@ import dev.pileus.api.StoragePool;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.Observations;
+import dev.pileus.model.hosts.HostSettingsFile;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.RefusedException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -33,6 +35,24 @@ public record HostStatements(Set<String> elsewhere, String gate, Optional<Phrase
 
     public HostStatements {
         elsewhere = Set.copyOf(elsewhere);
+    }
+
+    /// Reads the saved statements. A file that may hold a gate command is never passed over.
+    public static HostStatements read(HostSettingsFile file) {
+        try {
+            var saved = file.read();
+            if (saved.isPresent()) {
+                return new HostStatements(
+                        saved.get().elsewhere(), saved.get().gate(), Optional.empty());
+            }
+            var earlier =
+                    file.earlierGate()
+                            .<Phrase>map(old -> Phrase.of("services.file.earlier", old.toString()));
+            return new HostStatements(Set.of(), "", earlier);
+        } catch (RefusedException unusable) {
+            return new HostStatements(
+                    Set.of(), "", Optional.of(unusable.remarks().getFirst().headline()));
+        }
     }
 
     static HostStatements in(ClusterImage image) {

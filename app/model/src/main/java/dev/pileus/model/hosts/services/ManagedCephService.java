@@ -50,7 +50,7 @@ public record ManagedCephService() implements HostService {
     }
 
     @Override
-    public ServiceAnswer ask(ClusterImage image, String member, HostShells hosts) {
+    public ServiceAnswer ask(ClusterImage image, String member, HostInquiry hosts) {
         return ask(image, List.of(member), hosts.cephServices(), CephAdmin::status);
     }
 

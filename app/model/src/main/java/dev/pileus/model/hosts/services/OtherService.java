@@ -67,7 +67,7 @@ record OtherService() implements HostService {
     }
 
     @Override
-    public ServiceAnswer ask(ClusterImage image, String member, HostShells hosts) {
+    public ServiceAnswer ask(ClusterImage image, String member, HostInquiry hosts) {
         var command = hosts.fill(member, HostStatements.in(image).gate());
         var reply =
                 ScriptReply.in(
@@ -77,7 +77,7 @@ record OtherService() implements HostService {
                                 "say gate timeout 50 sh -c " + ShellWords.quoted(command)),
                         "gate");
         if (NOT_STARTED.contains(reply.exitCode())) {
-            throw new HostShells.UnreachableException(reply.failure());
+            throw new HostInquiry.UnreachableException(reply.failure());
         }
         if (reply.isDone()) {
             return ServiceAnswer.of(State.YES, "services.other.passes", member);

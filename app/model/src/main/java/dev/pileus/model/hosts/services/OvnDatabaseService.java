@@ -116,7 +116,7 @@ record OvnDatabaseService() implements HostService {
     }
 
     @Override
-    public ServiceAnswer ask(ClusterImage image, String member, HostShells hosts) {
+    public ServiceAnswer ask(ClusterImage image, String member, HostInquiry hosts) {
         var reached =
                 new ConcurrentSkipListMap<>(Map.of(member, ScriptReply.run(hosts, member, SCRIPT)));
         try {
@@ -126,7 +126,7 @@ record OvnDatabaseService() implements HostService {
                     other -> {
                         try {
                             reached.put(other, ScriptReply.run(hosts, other, SCRIPT));
-                        } catch (HostShells.UnreachableException unreached) {
+                        } catch (HostInquiry.UnreachableException unreached) {
                             // Its server counts only if the leader hears it.
                         }
                     });

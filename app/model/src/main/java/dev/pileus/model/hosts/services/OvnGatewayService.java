@@ -30,7 +30,7 @@ record OvnGatewayService() implements HostService {
     }
 
     @Override
-    public ServiceAnswer ask(ClusterImage image, String member, HostShells hosts) {
+    public ServiceAnswer ask(ClusterImage image, String member, HostInquiry hosts) {
         return HostServices.OVN_DATABASES.ask(image, member, hosts);
     }
 

@@ -29,8 +29,8 @@ record ScriptReply(int exitCode, String output) {
 
     /// Runs a script that calls `say`, and returns the replies by name.
     ///
-    /// @throws HostShells.UnreachableException also if the script has not run to its end
-    static Map<String, ScriptReply> run(HostShells hosts, String member, String script) {
+    /// @throws HostInquiry.UnreachableException also if the script has not run to its end
+    static Map<String, ScriptReply> run(HostInquiry hosts, String member, String script) {
         var output = hosts.run(member, PRELUDE + script + "\nsay end true");
         var replies = new HashMap<String, ScriptReply>();
         REPLY.matcher(output)
@@ -41,7 +41,7 @@ record ScriptReply(int exitCode, String output) {
                                 new ScriptReply(
                                         Integer.parseInt(one.group(2)), one.group(3).strip())));
         if (replies.remove("end") == null) {
-            throw new HostShells.UnreachableException(
+            throw new HostInquiry.UnreachableException(
                     Phrase.of("rollingrun.host.unexpected", line(output)));
         }
         return replies;

@@ -6,20 +6,19 @@ import dev.pileus.base.ShellWords;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.HostAddress;
 import dev.pileus.model.change.Sources;
-import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.hosts.HostAccess;
-import dev.pileus.model.hosts.HostRoute;
+import dev.pileus.model.hosts.HostReply;
 import dev.pileus.model.hosts.HostSettings;
-import dev.pileus.model.hosts.MemberPlaceholders;
-import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
-import dev.pileus.model.repair.evidence.DaemonHosts;
-import dev.pileus.model.rolling.RollingRunner;
+import dev.pileus.model.hosts.HostTarget;
+import dev.pileus.model.hosts.Hosts;
+import dev.pileus.model.hosts.SavedHosts;
+import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,9 +32,10 @@ public final class HostShell {
             PackagedText.read(HostShell.class, "remove-scan-folder.sh");
     private static final Duration SCRIPT_TIMEOUT = Duration.ofSeconds(40);
 
-    private final DaemonHosts hosts;
-    private final DatabaseMember member;
+    private final Hosts hosts;
+    private final HostTarget member;
     private final Server daemon;
+    private volatile boolean sshMissing;
 
     private HostShell(
             ClusterConnection connection,
@@ -43,8 +43,8 @@ public final class HostShell {
             String name,
             String url,
             Server daemon) {
-        hosts = new DaemonHosts(access, new HostRoute(connection.route()));
-        member = new DatabaseMember(name, url, "", Optional.empty());
+        hosts = Hosts.of(connection.route(), access);
+        member = new HostTarget(name, url);
         this.daemon = daemon;
     }
 
@@ -88,15 +88,13 @@ public final class HostShell {
                                             HostAccess.Way.SSH,
                                             String.join(" ", remote.host().arguments())))
                             .orElse(new HostAccess.Host(HostAccess.Way.THIS_COMPUTER, ""));
-            access = access.with(new MemberPlaceholders(name, url), host, access.stateDirectory());
+            access = access.with(new HostTarget(name, url), host, access.stateDirectory());
         }
         return new HostShell(connection, access, name, url, connection.api().server().get());
     }
 
     private static HostSettings savedAccess(Sources sources) {
-        return RollingRunner.hosts(
-                        sources.connection(), sources.book().directory(), sources.clock())
-                .settings();
+        return new SavedHosts(sources.connection(), sources.book().directory()).settings();
     }
 
     /// Reads the host, and changes nothing.
@@ -112,12 +110,19 @@ public final class HostShell {
                         .filter(word -> word.matches("[\\w.:/-]+"))
                         .collect(Collectors.joining(" ")));
         arguments.addAll(paths);
-        try {
-            return new HostView(run(VIEW, arguments));
-        } catch (FailedException noShell) {
-            LOG.debug("No shell on the host of {}: {}", member.name(), noShell.getMessage());
-            return HostView.NONE;
-        }
+        return switch (run(VIEW, arguments)) {
+            case HostReply.Succeeded(var output) -> new HostView(output);
+            case HostReply.Failure failure -> {
+                LOG.debug("No shell on the host of {}: {}", member.name(), failure);
+                sshMissing = failure instanceof HostReply.SshMissing;
+                yield HostView.NONE;
+            }
+        };
+    }
+
+    /// Returns whether [#view] has read nothing because this computer lacks `ssh`.
+    public boolean lacksSsh() {
+        return sshMissing;
     }
 
     /// Removes the empty folder that a [RecoveryScan] has made, if the host lacked it before.
@@ -127,17 +132,20 @@ public final class HostShell {
         if (before.at(folder).content() != HostView.Content.ABSENT) {
             return;
         }
-        try {
-            var _ = run(REMOVAL, List.of(pid(), before.directory().orElseThrow() + "/" + folder));
-        } catch (FailedException failure) {
-            LOG.warn("{} stays on the host of {}: {}", folder, member.name(), failure.getMessage());
+        var path = before.directory().orElseThrow() + "/" + folder;
+        if (run(REMOVAL, List.of(pid(), path)) instanceof HostReply.Failure failure) {
+            LOG.warn("{} stays on the host of {}: {}", folder, member.name(), failure);
         }
     }
 
-    private String run(String script, List<String> arguments) {
+    private HostReply run(String script, List<String> arguments) {
         var words = arguments.stream().map(ShellWords::quoted).collect(Collectors.joining(" "));
         var input = "set -- %s\n{\n%s\n} < /dev/null\n".formatted(words, script);
-        return hosts.run(member, "sh -s", input, SCRIPT_TIMEOUT);
+        try {
+            return hosts.run(member, "sh -s", input, SCRIPT_TIMEOUT);
+        } catch (CancellationException cancelled) {
+            return new HostReply.Unusable(Phrase.of("plan.result.interrupted"));
+        }
     }
 
     private String pid() {

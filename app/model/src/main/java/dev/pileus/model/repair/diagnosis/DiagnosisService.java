@@ -2,19 +2,18 @@ package dev.pileus.model.repair.diagnosis;
 
 import dev.pileus.model.change.Sources;
 import dev.pileus.model.history.HistoryFolder;
-import dev.pileus.model.hosts.HostRoute;
 import dev.pileus.model.hosts.HostSettings;
+import dev.pileus.model.hosts.Hosts;
+import dev.pileus.model.hosts.SavedHosts;
 import dev.pileus.model.repair.evidence.ConnectionEvidence;
-import dev.pileus.model.repair.evidence.DaemonHosts;
 import dev.pileus.model.repair.evidence.EvidenceRun;
-import dev.pileus.model.rolling.RollingRunner;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// Diagnoses the cluster of a connection, which no server need have answered. It changes nothing.
 /// All methods block. Thread-safe.
-public record DiagnosisService(Sources sources, DaemonHosts hosts) {
+public record DiagnosisService(Sources sources, Hosts hosts) {
     /// Limits a whole diagnosis, however many members are silent.
     public static final Duration TIMEOUT = EvidenceRun.MEMBER_TIMEOUT.multipliedBy(2);
 
@@ -22,14 +21,11 @@ public record DiagnosisService(Sources sources, DaemonHosts hosts) {
     public static DiagnosisService of(Sources sources) {
         return of(
                 sources,
-                RollingRunner.hosts(
-                                sources.connection(), sources.book().directory(), sources.clock())
-                        .settings());
+                new SavedHosts(sources.connection(), sources.book().directory()).settings());
     }
 
     public static DiagnosisService of(Sources sources, HostSettings settings) {
-        return new DiagnosisService(
-                sources, new DaemonHosts(settings, new HostRoute(sources.connection().route())));
+        return new DiagnosisService(sources, Hosts.of(sources.connection().route(), settings));
     }
 
     /// Asks all members, and the hosts of those that are down.

@@ -13,6 +13,8 @@ import dev.pileus.model.connections.OpeningTexts;
 import dev.pileus.model.history.HistoryFolder;
 import dev.pileus.model.history.timeline.PastMoment;
 import dev.pileus.model.hosts.AdminCommands;
+import dev.pileus.model.hosts.HostReply;
+import dev.pileus.model.hosts.Hosts;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
 import dev.pileus.model.repair.RaftMembers;
 import dev.pileus.model.repair.evidence.Roster.Source;
@@ -44,7 +46,7 @@ public final class ConnectionEvidence implements EvidenceSource {
     private static final int MOST_LISTS = 9;
 
     private final ClusterConnection connection;
-    private final DaemonHosts hosts;
+    private final HostReader hosts;
     private final HistoryFolder history;
     private final InstantSource time;
     private final MemberPorts ports;
@@ -54,12 +56,9 @@ public final class ConnectionEvidence implements EvidenceSource {
     private volatile @Nullable Phrase refusal;
 
     public ConnectionEvidence(
-            ClusterConnection connection,
-            DaemonHosts hosts,
-            HistoryFolder history,
-            InstantSource time) {
+            ClusterConnection connection, Hosts hosts, HistoryFolder history, InstantSource time) {
         this.connection = connection;
-        this.hosts = hosts;
+        this.hosts = new HostReader(hosts);
         this.history = history;
         this.time = time;
         ports = new MemberPorts(connection.api());
@@ -209,11 +208,10 @@ public final class ConnectionEvidence implements EvidenceSource {
             throw new IllegalStateException("Cannot safely read the members on " + member.name());
         }
         var show = AdminCommands.usual(state.product()).in(state.directory()).show();
-        return RaftMembers.parse(hosts.run(member, show, "", DaemonHosts.READ_TIMEOUT))
-                .holders()
-                .stream()
-                .map(DatabaseMember::of)
-                .toList();
+        if (!(hosts.run(member, show, "") instanceof HostReply.Succeeded(var output))) {
+            throw new IllegalStateException("Cannot list the members on " + member.name());
+        }
+        return RaftMembers.parse(output).holders().stream().map(DatabaseMember::of).toList();
     }
 
     /// Makes all calls at once, and returns the result of the first that succeeds.

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 public final class EvidenceRun {
     /// Limits all that is read about one member: a forwarded request, two connections and its host.
     public static final Duration MEMBER_TIMEOUT =
-            MemberPorts.TIMEOUTS.total().multipliedBy(3).plus(DaemonHosts.READ_TIMEOUT);
+            MemberPorts.TIMEOUTS.total().multipliedBy(3).plus(HostReader.READ_TIMEOUT);
 
     /// How many members are asked at a time. With many more, the handshakes would outlast their
     /// timeouts.

@@ -11,6 +11,7 @@ import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.connections.Opening;
+import dev.pileus.model.hosts.SavedHosts;
 import dev.pileus.model.repair.causes.EvidenceTexts;
 import dev.pileus.model.repair.causes.OutageCauses;
 import dev.pileus.model.repair.diagnosis.ClusterDiagnosis;
@@ -21,7 +22,6 @@ import dev.pileus.model.repair.evidence.HostState;
 import dev.pileus.model.repair.evidence.MemberReading;
 import dev.pileus.model.repair.evidence.Roster;
 import dev.pileus.model.rolling.MemberRun.Step;
-import dev.pileus.model.rolling.RollingRunner;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -319,9 +319,7 @@ record CertificateRepairPlan(HostRepairSteps shared, Optional<ClientIdentity> fr
             var sources = service.sources();
             var connection = sources.connection();
             var next = Fingerprint.of(certificate);
-            var saved =
-                    RollingRunner.hosts(connection, sources.book().directory(), sources.clock())
-                            .known();
+            var saved = new SavedHosts(connection, sources.book().directory()).known();
             try {
                 connection.expect(Set.of(next));
                 sources.book()
@@ -349,8 +347,7 @@ record CertificateRepairPlan(HostRepairSteps shared, Optional<ClientIdentity> fr
                     && sources.connector().openUnanswered(connection.current())
                             instanceof Opening.Opened(var renewed)) {
                 try (renewed) {
-                    RollingRunner.hosts(renewed, sources.book().directory(), sources.clock())
-                            .save(saved.get());
+                    new SavedHosts(renewed, sources.book().directory()).save(saved.get());
                 }
             }
         }

@@ -11,6 +11,8 @@ import dev.pileus.model.change.StepPlan.Step;
 import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.hosts.AdminCommands;
+import dev.pileus.model.hosts.HostReply;
+import dev.pileus.model.hosts.HostTarget;
 import dev.pileus.model.repair.ManualCommands;
 import dev.pileus.model.repair.diagnosis.ClusterDiagnosis;
 import dev.pileus.model.repair.diagnosis.DiagnosisService;
@@ -26,6 +28,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.function.Predicate;
 
 /// The steps that the ways out share. Each plan begins and ends with a new diagnosis.
@@ -127,7 +130,15 @@ record HostRepairSteps(WayOut way, DiagnosisService service, ClusterDiagnosis di
     }
 
     String run(MemberReading member, String command, String input) {
-        return service.hosts().run(member.member(), command, input, COMMAND_TIMEOUT);
+        var host = new HostTarget(member.name(), member.member().url());
+        try {
+            return switch (service.hosts().run(host, command, input, COMMAND_TIMEOUT)) {
+                case HostReply.Succeeded(var output) -> output;
+                case HostReply.Failure failure -> throw new FailedException(failure.summary());
+            };
+        } catch (CancellationException cancelled) {
+            throw new FailedException(Phrase.of("plan.result.interrupted"));
+        }
     }
 
     /// Returns the command that restarts a daemon. One that serves is never killed, since it may be

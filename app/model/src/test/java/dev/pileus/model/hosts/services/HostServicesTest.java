@@ -88,12 +88,14 @@ class HostServicesTest {
                 "{\"epoch\":1,\"available\":%s,\"active_name\":\"%s\",\"num_standby\":%d}"
                         .formatted(available, active, standbys);
         var hosts =
-                RecordedHosts.answering((host, script) -> {
-                    if (script.contains("mgr stat")) {
-                        return RecordedHosts.output(RecordedHosts.reply("mgr", 0, stat));
-                    }
-                    return RecordedHosts.ceph(host, script, RecordedHosts.HEALTHY, 0);
-                });
+                RecordedHosts.answering(
+                        scene.image(),
+                        (host, script) -> {
+                            if (script.contains("mgr stat")) {
+                                return RecordedHosts.output(RecordedHosts.reply("mgr", 0, stat));
+                            }
+                            return RecordedHosts.ceph(host, script, RecordedHosts.HEALTHY, 0);
+                        });
 
         assertThat(HostServices.CEPH.ask(scene.image(), "m1", hosts).state()).isEqualTo(expected);
     }

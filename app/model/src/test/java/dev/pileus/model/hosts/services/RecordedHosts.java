@@ -1,10 +1,17 @@
 package dev.pileus.model.hosts.services;
 
-import dev.pileus.cloud.CephServices;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.hosts.CommandShell;
+import dev.pileus.model.hosts.HostAccess;
+import dev.pileus.model.hosts.HostReply;
+import dev.pileus.model.hosts.Hosts;
+import dev.pileus.model.hosts.OwnAddress;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.function.BinaryOperator;
 
 /// Replies of hosts as Ceph 16.2.15 gave them, with other host names.
@@ -36,24 +43,48 @@ public final class RecordedHosts {
                 reply("mds", 0, ""));
     }
 
-    /// Returns hosts that answer each script with a function of the host's name and the script.
-    static HostShells answering(BinaryOperator<String> answers) {
-        return new HostShells() {
-            @Override
-            public String run(String member, String script) {
-                return answers.apply(member, script);
-            }
+    /// Returns an inquiry whose hosts answer each script with a function of the host's name and the
+    /// script.
+    static HostInquiry answering(ClusterImage image, BinaryOperator<String> answers) {
+        var hosts =
+                hosts(
+                        HostAccess.ssh("{member}"),
+                        (host, script) ->
+                                asksIdentity(script)
+                                        ? identity(image.member(host).orElseThrow().member().url())
+                                        : new HostReply.Succeeded(answers.apply(host, script)));
+        return new HostInquiry(
+                hosts,
+                image,
+                List.of(),
+                () -> {
+                    throw new UnsupportedOperationException();
+                });
+    }
 
-            @Override
-            public String fill(String member, String template) {
-                return template;
-            }
+    /// Returns hosts that reply with a function of the destination and the command.
+    public static Hosts hosts(HostAccess access, BiFunction<String, String, HostReply> replies) {
+        return new Hosts(access, "/state", host -> new Shell(host, replies), false);
+    }
 
-            @Override
-            public CephServices cephServices() {
-                throw new UnsupportedOperationException();
-            }
-        };
+    private record Shell(String host, BiFunction<String, String, HostReply> replies)
+            implements CommandShell {
+
+        @Override
+        public HostReply run(String command, String input) {
+            return replies.apply(host, command);
+        }
+    }
+
+    public static boolean asksIdentity(String script) {
+        return script.equals(OwnAddress.command("/state"));
+    }
+
+    /// Returns the row that the local database of the member with this URL holds.
+    public static HostReply identity(String url) {
+        var address = url.substring("https://".length());
+        var type = (char) (2 * address.length() + 13);
+        return new HostReply.Succeeded("=" + type + "cluster.https_address" + address);
     }
 
     public static String output(String... replies) {

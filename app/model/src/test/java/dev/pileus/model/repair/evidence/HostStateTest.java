@@ -61,8 +61,8 @@ class HostStateTest {
     void discardsTheReadingOfAnotherMembersHost() throws Exception {
         var read = new HostState(output());
 
-        assertThat(DaemonHosts.identified(read, ADDRESS, "")).isSameAs(read);
-        assertThat(DaemonHosts.identified(read, HostAddress.parse("10.0.0.2:8443"), ""))
+        assertThat(HostReader.identified(read, ADDRESS, "")).isSameAs(read);
+        assertThat(HostReader.identified(read, HostAddress.parse("10.0.0.2:8443"), ""))
                 .isInstanceOf(HostReading.Unread.class);
     }
 

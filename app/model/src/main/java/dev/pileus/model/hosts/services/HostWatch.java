@@ -1,16 +1,14 @@
-package dev.pileus.model.rolling;
+package dev.pileus.model.hosts.services;
 
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.Repeater;
 import dev.pileus.model.cluster.live.ObservationSink;
-import dev.pileus.model.hosts.HostInquiry;
 import dev.pileus.model.hosts.HostSettings;
-import dev.pileus.model.hosts.services.HostAnswers;
-import dev.pileus.model.hosts.services.HostServices;
-import dev.pileus.model.hosts.services.HostStatements;
+import dev.pileus.model.hosts.SavedHosts;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -22,7 +20,8 @@ import java.util.stream.Stream;
 public final class HostWatch implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(30);
 
-    private final Supplier<HostInquiry> inquiry;
+    private final Supplier<SavedHosts> saved;
+    private final InstantSource time;
     private final ObservationSink sink;
     private final Repeater asking =
             new Repeater("host-services", INTERVAL, Duration.ofMillis(500), this::ask);
@@ -34,8 +33,9 @@ public final class HostWatch implements AutoCloseable {
 
     private Optional<HostSettings> askedWith = Optional.empty();
 
-    public HostWatch(Supplier<HostInquiry> inquiry, ObservationSink sink) {
-        this.inquiry = inquiry;
+    public HostWatch(Supplier<SavedHosts> saved, InstantSource time, ObservationSink sink) {
+        this.saved = saved;
+        this.time = time;
         this.sink = sink;
         asking.start();
     }
@@ -64,7 +64,7 @@ public final class HostWatch implements AutoCloseable {
     }
 
     private void ask() {
-        var hosts = inquiry.get();
+        var hosts = saved.get();
         var settings = hosts.saved();
         if (!settings.equals(askedWith)) {
             askedWith = settings;
@@ -72,7 +72,7 @@ public final class HostWatch implements AutoCloseable {
             answers = HostAnswers.NONE;
             sink.observe(answers);
         }
-        var statements = hosts.statements();
+        var statements = HostStatements.read(hosts.file());
         sink.observe(statements);
         var now = Observations.add(image, statements);
         try {
@@ -80,7 +80,7 @@ public final class HostWatch implements AutoCloseable {
                     Stream.concat(selected.stream(), HostServices.witness(now).stream())
                             .distinct()
                             .toList()) {
-                answers = answers.with(hosts.ask(now, List.of(member)));
+                answers = answers.with(HostInquiry.askAll(hosts, now, List.of(member), time));
                 sink.observe(answers);
             }
         } catch (CancellationException closed) {

@@ -4,15 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.model.hosts.CommandShell;
-import dev.pileus.model.hosts.HostAccess.Host;
 import dev.pileus.model.hosts.HostCommands;
-import dev.pileus.model.hosts.MemberShell;
-import dev.pileus.model.rolling.HostRunner.JobState;
-import dev.pileus.model.rolling.HostRunner.Reply;
+import dev.pileus.model.hosts.HostReply;
+import dev.pileus.model.hosts.Hosts;
+import dev.pileus.model.rolling.HostJobs.JobState;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.MemberRun.StepState;
 import dev.pileus.model.rolling.RollingRequest.Job;
-import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,7 +19,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -31,8 +28,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs the scripts in a real shell, as the present user and in a temporary directory.
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "The scripts need a POSIX shell")
-class ShellHostsTest {
-    private final ShellHosts hosts = new ShellHosts(_ -> new OwnShell(), Duration.ofMinutes(1));
+class ShellJobsTest {
+    private final ShellJobs hosts =
+            new ShellJobs((access, state) -> new Hosts(access, state, _ -> new OwnShell(), false));
 
     @TempDir Path directory;
 
@@ -43,7 +41,7 @@ class ShellHostsTest {
         }
 
         @Override
-        public MemberShell.Result run(String command, String input)
+        public HostReply run(String command, String input)
                 throws IOException, InterruptedException {
             var process =
                     new ProcessBuilder("sh", "-c", command)
@@ -52,7 +50,7 @@ class ShellHostsTest {
                             .start();
             var output =
                     new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            return new MemberShell.Result(process.waitFor(), output.strip());
+            return HostReply.of(process.waitFor(), output.strip());
         }
     }
 
@@ -75,12 +73,12 @@ class ShellHostsTest {
                                 directory.toString(), command, "", "", "", command, command));
     }
 
-    private HostRunner.HostJob job(Step step, String command, String name) {
+    private HostJobs.HostJob job(Step step, String command, String name) {
         var run = new FakeConsole(new FakeCluster(3), request(command)).run();
-        return new HostRunner.HostJob(run, member(name), step);
+        return new HostJobs.HostJob(run, member(name), step);
     }
 
-    private JobState end(HostRunner.HostJob job) {
+    private JobState end(HostJobs.HostJob job) {
         hosts.start(job);
         return await().atMost(Duration.ofMinutes(1))
                 .until(() -> hosts.poll(job), JobState.Ended.class::isInstance);
@@ -123,16 +121,7 @@ class ShellHostsTest {
         assertThat(ended)
                 .isEqualTo(new JobState.Ended(0, ("<" + name + ">").repeat(3) + "<10.0.0.7>"));
         assertThat(directory.resolve("made")).doesNotExist();
-        assertThat(Templates.isSafeFromShellInjection("sh -c 'echo {member}'", member(name)))
-                .isFalse();
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"-v", "a -v", "a@b", "a;b"})
-    void givesSshNoNameThatIsNotAHostName(String name) {
-        assertThat(Templates.destination(Host.ssh("{member}"), member(name))).isEmpty();
-        assertThat(Templates.destination(Host.ssh("-p 22 root@{address}"), member(name)))
-                .contains("-p 22 root@10.0.0.7");
+        assertThat(member(name).host().isSafeIn("sh -c 'echo {member}'")).isFalse();
     }
 
     @Test
@@ -141,61 +130,27 @@ class ShellHostsTest {
                 List.of("true", "echo 'CREATE TABLE x'", "echo 'CREATE TABLE x; COMMIT;'; false")) {
             var job = job(Step.BACKUP, command, "m1");
             assertThat(((JobState.Ended) end(job)).exitCode()).as(command).isEqualTo(1);
-            assertThat(Path.of(ShellHosts.backupFile(job.run(), job.member()))).doesNotExist();
+            assertThat(Path.of(ShellJobs.backupFile(job.run(), job.member()))).doesNotExist();
         }
         var job = job(Step.BACKUP, "echo 'CREATE TABLE x; COMMIT;'", "m1");
         assertThat(end(job)).isEqualTo(new JobState.Ended(0, ""));
-        assertThat(Path.of(ShellHosts.backupFile(job.run(), job.member()))).isNotEmptyFile();
+        assertThat(Path.of(ShellJobs.backupFile(job.run(), job.member()))).isNotEmptyFile();
     }
 
     @Test
     void takesNoBootIdThatIsEmptyOrChangesByItself() {
         assertThat(hosts.bootId(request("echo warning >&2; echo 42"), member("m1")))
-                .isEqualTo(new Reply.Fine("42"));
-        assertThat(hosts.bootId(request("true"), member("m1"))).isInstanceOf(Reply.Trouble.class);
+                .isEqualTo(new HostReply.Succeeded("42"));
+        assertThat(hosts.bootId(request("true"), member("m1")))
+                .isInstanceOf(HostReply.Unusable.class);
         assertThat(hosts.bootId(request("echo $$"), member("m1")))
-                .isInstanceOf(Reply.Trouble.class);
-    }
-
-    @Test
-    void recognisesTheHostOfAnotherMember() throws IOException {
-        assertThat(hosts.identify(request(""), member("m1")))
-                .isInstanceOf(Reply.Unidentified.class);
-        var database = Files.createDirectory(directory.resolve("database")).resolve("local.db");
-
-        Files.writeString(database, "'cluster.https_address10.0.0.8:8443");
-        assertThat(hosts.identify(request(""), member("m1"))).isInstanceOf(Reply.Trouble.class);
-
-        Files.writeString(database, "'cluster.https_address10.0.0.7:8443");
-        assertThat(hosts.identify(request(""), member("m1"))).isInstanceOf(Reply.Fine.class);
-    }
-
-    @Test
-    void givesUpOnAShellThatHangs() {
-        var hanging =
-                new CommandShell() {
-                    @Override
-                    public String host() {
-                        return "hung";
-                    }
-
-                    @Override
-                    public MemberShell.Result run(String command, String input)
-                            throws InterruptedException {
-                        new CountDownLatch(1).await();
-                        return new MemberShell.Result(0, "");
-                    }
-                };
-        var patience = Duration.ofMillis(10);
-
-        assertThat(new ShellHosts(_ -> hanging, patience).identify(request(""), member("m1")))
-                .isEqualTo(new Reply.Trouble(Phrase.of("rollingrun.host.hangs", patience)));
+                .isInstanceOf(HostReply.Unusable.class);
     }
 
     @Test
     void failsABackupWhoseFileIsMissing() throws IOException {
         var job = job(Step.BACKUP, "echo 'CREATE TABLE x; COMMIT;'", "m1");
-        var file = ShellHosts.backupFile(job.run(), job.member());
+        var file = ShellJobs.backupFile(job.run(), job.member());
         end(job);
 
         Files.delete(Path.of(file));

@@ -1,10 +1,8 @@
-package dev.pileus.model.rolling;
+package dev.pileus.model.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.pileus.model.hosts.HostAccess;
-import dev.pileus.model.hosts.HostSettings;
 import dev.pileus.model.hosts.services.HostStatements;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,8 +33,10 @@ class HostSettingsFileTest {
     @Test
     void aNewNameAndCertificateDoNotDropTheGateSilently() {
         file("a", "192.0.2.1", "https://192.0.2.1:8443").write(settings);
-        assertThat(file("b", "prod", "https://192.0.2.1:8443").statements().unread()).isPresent();
-        assertThat(file("c", "lab", "https://192.0.2.9:8443").statements().unread()).isEmpty();
+        assertThat(HostStatements.read(file("b", "prod", "https://192.0.2.1:8443")).unread())
+                .isPresent();
+        assertThat(HostStatements.read(file("c", "lab", "https://192.0.2.9:8443")).unread())
+                .isEmpty();
     }
 
     @Test
@@ -48,11 +48,11 @@ class HostSettingsFileTest {
     @Test
     void aNewCertificateDoesNotDropTheGateSilently() {
         file("a", "prod").write(settings);
-        assertThat(file("b", "prod").statements().unread()).isPresent();
-        assertThat(file("b", "prod").statements().elsewhere()).isEmpty();
+        assertThat(HostStatements.read(file("b", "prod")).unread()).isPresent();
+        assertThat(HostStatements.read(file("b", "prod")).elsewhere()).isEmpty();
         assertThat(file("b", "prod").earlierGateCommand()).isEqualTo("gate");
         assertThat(file("b", "lab").earlierGateCommand()).isEmpty();
-        assertThat(file("b", "lab").statements()).isEqualTo(HostStatements.NONE);
+        assertThat(HostStatements.read(file("b", "lab"))).isEqualTo(HostStatements.NONE);
     }
 
     @ParameterizedTest
@@ -73,7 +73,7 @@ class HostSettingsFileTest {
             strings = {"", "{", "[]", "null", "{\"version\":2}", "{\"version\":1,\"settings\":{}}"})
     void aFileThatCannotBeUsedIsReportedAndKept(String content) throws IOException {
         var path = Files.writeString(folder.resolve("a.json"), content);
-        assertThat(file("a", "prod").statements().unread()).isPresent();
+        assertThat(HostStatements.read(file("a", "prod")).unread()).isPresent();
         assertThatThrownBy(() -> file("a", "prod").write(settings)).hasMessageContaining("damaged");
         assertThat(path).hasContent(content);
     }

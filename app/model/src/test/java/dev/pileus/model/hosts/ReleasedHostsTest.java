@@ -1,9 +1,7 @@
-package dev.pileus.model.rolling;
+package dev.pileus.model.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.hosts.HostAccess;
-import dev.pileus.model.hosts.HostSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;

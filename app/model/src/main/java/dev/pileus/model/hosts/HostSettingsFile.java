@@ -1,29 +1,26 @@
-package dev.pileus.model.rolling;
+package dev.pileus.model.hosts;
 
 import dev.pileus.api.Json;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.files.JsonFile;
 import dev.pileus.model.files.JsonFormat;
-import dev.pileus.model.hosts.HostAccess;
-import dev.pileus.model.hosts.HostSettings;
-import dev.pileus.model.hosts.services.HostStatements;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.RefusedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
-/// The JSON file of one cluster's [HostSettings]. Failures are [RollingRunner.RefusedException]s.
+/// The JSON file of one cluster's [HostSettings]. Failures are [RefusedException]s.
 ///
 /// @param connection the name of the connection, by which settings that were saved under an earlier
 ///   cluster certificate are noticed
 /// @param addresses its HTTPS addresses, which do the same after it was renamed
-record HostSettingsFile(Path file, String connection, List<String> addresses) {
+public record HostSettingsFile(Path file, String connection, List<String> addresses) {
     private static final int VERSION = 1;
     private static final JsonFormat<Saved> FORMAT =
             JsonFormat.versioned(VERSION, HostSettingsFile::saved, JsonFormat::indented);
@@ -31,32 +28,11 @@ record HostSettingsFile(Path file, String connection, List<String> addresses) {
     private record Saved(
             int version, String connection, List<String> addresses, HostSettings settings) {}
 
-    /// Returns the statements. A file that may hold a gate command is never passed over.
-    HostStatements statements() {
-        try {
-            return read().map(saved ->
-                            new HostStatements(saved.elsewhere(), saved.gate(), Optional.empty()))
-                    .orElseGet(() ->
-                            new HostStatements(
-                                    Set.of(),
-                                    "",
-                                    earlierGate()
-                                            .map(old ->
-                                                    Phrase.of(
-                                                            "services.file.earlier",
-                                                            old.toString()))));
-        } catch (RollingRunner.RefusedException unusable) {
-            return new HostStatements(
-                    Set.of(), "", Optional.of(unusable.remarks().getFirst().headline()));
-        }
-    }
-
-    Optional<HostSettings> read() {
+    public Optional<HostSettings> read() {
         try {
             return new JsonFile<>(file, FORMAT).read().map(Saved::settings);
         } catch (IOException unusable) {
-            throw new RollingRunner.RefusedException(
-                    Phrase.of("services.file.unusable", file.toString()));
+            throw new RefusedException(Phrase.of("services.file.unusable", file.toString()));
         }
     }
 
@@ -72,7 +48,7 @@ record HostSettingsFile(Path file, String connection, List<String> addresses) {
         try {
             new JsonFile<>(file, FORMAT).write(new Saved(VERSION, connection, addresses, settings));
         } catch (IOException failed) {
-            throw new RollingRunner.RefusedException(
+            throw new RefusedException(
                     Phrase.of(
                             "services.file.unwritable", file.toString(), ErrorTexts.plain(failed)));
         }
@@ -80,14 +56,14 @@ record HostSettingsFile(Path file, String connection, List<String> addresses) {
 
     private static void requireUsable(HostSettings settings) {
         if (!settings.stateDirectory().startsWith("/")) {
-            throw new RollingRunner.RefusedException(Phrase.of("rollingrun.obstacle.directory"));
+            throw new RefusedException(Phrase.of("rollingrun.obstacle.directory"));
         }
         var access = settings.access();
         if (Stream.concat(Stream.of(access.usual()), access.exceptions().values().stream())
                 .anyMatch(host ->
                         host.way() == HostAccess.Way.SSH
-                                && !Templates.namesHost(host.destination().strip()))) {
-            throw new RollingRunner.RefusedException(Phrase.of("services.file.destination"));
+                                && !SshArguments.namesHost(host.destination()))) {
+            throw new RefusedException(Phrase.of("services.file.destination"));
         }
     }
 
@@ -96,7 +72,8 @@ record HostSettingsFile(Path file, String connection, List<String> addresses) {
         return earlierGate().map(this::ownGate).orElse("");
     }
 
-    private Optional<Path> earlierGate() {
+    /// Returns the file that holds a gate command for an earlier certificate of this connection.
+    public Optional<Path> earlierGate() {
         try (var files = Files.list(file.resolveSibling(""))) {
             return files.filter(other -> !ownGate(other).isBlank()).findFirst();
         } catch (IOException noFolder) {

@@ -7,11 +7,11 @@ import dev.pileus.base.ShellWords;
 /// A job runs in the background and writes to a folder on its host. It starts only if it can create
 /// that folder, so a job that is sent twice runs once. If the connection breaks, the job continues
 /// and its result can be polled.
-final class HostScripts {
+final class JobScripts {
     /// The prefix that distinguishes a script's own output lines from login banners and warnings.
     static final String MARK = "pileus-rolling:";
 
-    private HostScripts() {}
+    private JobScripts() {}
 
     /// Returns the script that starts a job unless its folder exists, and then reports on it.
     static String start(String folder, String command) {

@@ -1,0 +1,86 @@
+package dev.pileus.model.hosts;
+
+import dev.pileus.client.Endpoint;
+import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.text.RefusedException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+
+/// Keeps the [HostSettings] of a connection's cluster, in the folder `hosts` of the console's
+/// configuration directory. All methods may block on files.
+public final class SavedHosts {
+    private final ClusterConnection connection;
+    private final Path directory;
+    private final ClusterKey key;
+
+    /// Opens the settings under the key that the cluster has now.
+    public SavedHosts(ClusterConnection connection, Path directory) {
+        this.connection = connection;
+        this.directory = directory.toAbsolutePath().normalize();
+        key = ClusterKey.of(directory, connection);
+    }
+
+    public ClusterConnection connection() {
+        return connection;
+    }
+
+    public HostSettingsFile file() {
+        var saved = connection.connection();
+        var addresses =
+                saved.endpoints().stream()
+                        .filter(Endpoint.Https.class::isInstance)
+                        .map(Endpoint::toString)
+                        .toList();
+        return new HostSettingsFile(fileIn("hosts"), saved.name(), addresses);
+    }
+
+    private Path fileIn(String folder) {
+        return directory.resolve(folder).resolve(key.name() + ".json");
+    }
+
+    /// Returns the saved settings; empty if there are none, or they cannot be used.
+    public Optional<HostSettings> saved() {
+        try {
+            return file().read();
+        } catch (RefusedException reportedByStatements) {
+            return Optional.empty();
+        }
+    }
+
+    /// Returns the saved settings, or else the host access of the last run, or else none.
+    public HostSettings settings() {
+        return saved().orElseGet(this::proposed);
+    }
+
+    /// Returns the saved settings, or else those of the last run if it has reached the hosts.
+    public Optional<HostSettings> known() {
+        return saved().or(() -> Optional.of(proposed()).filter(HostSettings::reachesHosts));
+    }
+
+    /// Keeps an earlier certificate's gate command, so that saving again does not drop it.
+    private HostSettings proposed() {
+        var last = RunAccess.read(fileIn(RunAccess.FOLDER));
+        var usual = HostCommands.usual(connection.server().product());
+        return new HostSettings(
+                last.map(RunAccess::access).orElse(HostAccess.BY_HAND),
+                last.map(RunAccess::stateDirectory).orElse(usual.stateDirectory()),
+                Set.of(),
+                file().earlierGateCommand());
+    }
+
+    /// Replaces the settings.
+    ///
+    /// @throws RefusedException if they reach no host, or the file cannot be read or written
+    public void save(HostSettings settings) {
+        file().write(settings);
+        if (connection.isAnswered() && connection.connection().pin().isEmpty()) {
+            key.remember();
+        }
+    }
+
+    /// Returns the service that runs commands with the present [#settings].
+    public Hosts hosts() {
+        return Hosts.of(connection.route(), settings());
+    }
+}
