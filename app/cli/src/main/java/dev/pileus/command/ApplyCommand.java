@@ -17,7 +17,6 @@ import dev.pileus.model.planfile.ReopenedPlan;
 import dev.pileus.model.planfile.SavedPlan;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
-import dev.pileus.model.transfer.CrossClusterPlan;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -88,8 +87,8 @@ final class ApplyCommand extends ConsoleCommand {
             invocation.println(Phrase.of("command.apply.same"));
             return 0;
         }
-        var consent = options.obtain(plan.current(), cluster, invocation);
-        if (options.asks(plan.current(), cluster)) {
+        var consent = options.obtain(plan, cluster, invocation);
+        if (options.asks(plan, cluster)) {
             // Recomputes the plan: the cluster may have changed while the user answered the
             // prompts.
             plan =
@@ -101,7 +100,7 @@ final class ApplyCommand extends ConsoleCommand {
             refuse(PlanRunner.of(cluster.connection()).refusals(plan, consent), REFUSED);
         }
         var result = new TerminalRun(invocation, plan).carryOut(cluster, consent);
-        return status(plan.current(), result);
+        return status(plan, result);
     }
 
     /// Prints a plan, and fails if no consent would let it run.
@@ -118,8 +117,10 @@ final class ApplyCommand extends ConsoleCommand {
 
     /// Returns the exit status of a run. A move that keeps its original has not succeeded.
     static int status(PlannedChange plan, Outcome result) {
-        boolean kept = plan instanceof CrossClusterPlan transfer && transfer.keepsOriginal();
-        return result.isDone() && kept ? CommandFailure.FAILED : TerminalRun.status(result);
+
+        return result.isDone() && plan.keepsOriginal()
+                ? CommandFailure.FAILED
+                : TerminalRun.status(result);
     }
 
     /// Recomputes the plan from fresh cluster data, and fails unless the plan file covers its

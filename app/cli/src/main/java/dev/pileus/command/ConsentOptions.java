@@ -3,7 +3,6 @@ package dev.pileus.command;
 import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.text.Phrase;
-import dev.pileus.model.transfer.CrossClusterPlan;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
@@ -40,16 +39,11 @@ final class ConsentOptions {
 
     private List<ConsentPrompt> questions(PlannedChange plan, ConnectedCluster cluster) {
         var all = new ArrayList<ConsentPrompt>();
-        var statements = plan.acknowledgement().stream();
-        if (plan instanceof CrossClusterPlan transfer) {
-            // The other cluster may be marked as production too, which --acknowledge must not
-            // confirm.
-            transfer.production()
-                    .ifPresent(
-                            text -> all.add(new ConsentPrompt(text, "--production", production)));
-            statements = transfer.losses().stream();
-        }
-        statements.forEach(text -> all.add(new ConsentPrompt(text, "--acknowledge", acknowledge)));
+        // The other cluster may be marked as production too, which --acknowledge must not confirm.
+        plan.otherProduction()
+                .ifPresent(text -> all.add(new ConsentPrompt(text, "--production", production)));
+        plan.statements()
+                .forEach(text -> all.add(new ConsentPrompt(text, "--acknowledge", acknowledge)));
         all.add(ConsentPrompt.production(cluster, production));
         all.add(new ConsentPrompt(Phrase.of("command.apply.question"), "--yes", yes));
         return all;

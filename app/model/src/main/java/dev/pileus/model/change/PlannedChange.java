@@ -68,6 +68,23 @@ public interface PlannedChange {
         return Optional.empty();
     }
 
+    /// Returns the parts of the [#acknowledgement], except [#otherProduction], for a command that
+    /// asks for each.
+    default List<Phrase> statements() {
+        return acknowledgement().stream().toList();
+    }
+
+    /// Returns the part of the [#acknowledgement] that confirms a change of another cluster, which
+    /// is marked as production.
+    default Optional<Phrase> otherProduction() {
+        return Optional.empty();
+    }
+
+    /// Returns whether a successful run leaves an original that was meant to be deleted.
+    default boolean keepsOriginal() {
+        return false;
+    }
+
     /// Returns whether there is nothing to do: the subject is gone or already in the target state.
     default boolean isEmpty() {
         return false;

@@ -17,7 +17,7 @@ import java.util.function.Function;
 /// Finds the reason why work on instances is certain to fail. Reads the same facts as Health, but
 /// not its findings, so a mute has no effect here.
 public record InstanceRefusals(ClusterImage image) {
-    public Optional<Remark> ofPower(InstanceRequest.ChangePower change) {
+    Optional<Remark> ofPower(InstanceRequest.ChangePower change) {
         var instances = image.instancesOf(change.subject());
         return switch (change.power()) {
             case START -> ifAll(instances, instance -> ofStarts(List.of(instance)));
@@ -33,7 +33,7 @@ public record InstanceRefusals(ClusterImage image) {
                 instance -> ofDisk(instance.location(), instance.expandedDevices()));
     }
 
-    public Optional<Remark> ofDisk(String member, Map<String, Map<String, String>> devices) {
+    Optional<Remark> ofDisk(String member, Map<String, Map<String, String>> devices) {
         return new Availability.Lookup(image)
                 .lostRootPool(member, devices)
                 .map(pool -> Remark.danger("plan.obstacle.pool", pool, member));

@@ -91,6 +91,21 @@ public record ReopenedPlan(
     }
 
     @Override
+    public List<Phrase> statements() {
+        return current.statements();
+    }
+
+    @Override
+    public Optional<Phrase> otherProduction() {
+        return current.otherProduction();
+    }
+
+    @Override
+    public boolean keepsOriginal() {
+        return current.keepsOriginal();
+    }
+
+    @Override
     public boolean isEmpty() {
         return objections.isEmpty() && current.isEmpty();
     }

@@ -54,8 +54,4 @@ public final class ResourceKinds {
     public static boolean isPermanent(Subject subject) {
         return of(subject).filter(kind -> kind.isPermanent(subject)).isPresent();
     }
-
-    public static boolean isClusterWide(Subject subject) {
-        return of(subject).filter(ResourceKind::isClusterWide).isPresent();
-    }
 }

@@ -11,15 +11,11 @@ public interface CrossClusterPlan extends StepPlan {
     TransferTarget target();
 
     /// Returns the statements about data that the user must confirm.
-    List<Phrase> losses();
+    @Override
+    List<Phrase> statements();
 
-    /// Returns whether a successful run leaves an original that was meant to be deleted.
-    default boolean keepsOriginal() {
-        return false;
-    }
-
-    /// Returns the confirmation that a target marked as production needs.
-    default Optional<Phrase> production() {
+    @Override
+    default Optional<Phrase> otherProduction() {
         return Optional.of(target())
                 .filter(target -> target.mark().isProduction())
                 .map(target -> Phrase.of("plan.production", target.name()));
@@ -27,7 +23,7 @@ public interface CrossClusterPlan extends StepPlan {
 
     @Override
     default Optional<Phrase> acknowledgement() {
-        var all = Stream.concat(production().stream(), losses().stream()).toList();
+        var all = Stream.concat(otherProduction().stream(), statements().stream()).toList();
         return all.isEmpty() ? Optional.empty() : Optional.of(new Phrase.Joined(" ", all));
     }
 

@@ -83,6 +83,11 @@ public record TransferPlan(
     }
 
     @Override
+    public List<Phrase> statements() {
+        return losses;
+    }
+
+    @Override
     public boolean keepsOriginal() {
         return survey.moves() && !survey.deletes();
     }

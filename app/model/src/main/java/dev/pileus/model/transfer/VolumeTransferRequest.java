@@ -108,7 +108,7 @@ public record VolumeTransferRequest(
         }
 
         @Override
-        public List<Phrase> losses() {
+        public List<Phrase> statements() {
             return List.of();
         }
 

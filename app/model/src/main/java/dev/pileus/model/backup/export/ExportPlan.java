@@ -6,7 +6,6 @@ import dev.pileus.model.archives.ExportFile;
 import dev.pileus.model.backup.run.LiveExport;
 import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.Effect;
-import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.Task;
@@ -41,12 +40,6 @@ public record ExportPlan(
             Map.of(
                     "tar", "none", "gz", "gzip", "tgz", "gzip", "xz", "xz", "zst", "zstd", "bz2",
                     "bzip2");
-
-    /// Returns this plan with what was read about the instances that write to its subject.
-    public ExportPlan with(PlanFacts facts) {
-        var read = facts.find(new LiveExport.Planning(subject, file)).orElse(Optional.empty());
-        return new ExportPlan(subject, file, withSnapshots, replaces, commands, read);
-    }
 
     @Override
     public List<Effect> effects(ClusterImage image) {

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-class ChangeRequestTest {
+class RequestKindsTest {
     private static final List<InstanceKey> WEB = List.of(new InstanceKey("default", "web"));
     private static final Set<Class<?>> VALUES =
             Set.of(
