@@ -40,10 +40,6 @@
       <artifactId>logback-classic</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-csv</artifactId>
-    </dependency>
-    <dependency>
       <groupId>dev.pileus</groupId>
       <artifactId>pileus-cloud</artifactId>
       <version>${project.version}</version>
