@@ -54,7 +54,6 @@
     <awaitility.version>4.3.0</awaitility.version>
     <bouncycastle.version>1.86</bouncycastle.version>
     <commons-compress.version>1.28.0</commons-compress.version>
-    <commons-cli.version>1.11.0</commons-cli.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <commons-io.version>2.22.0</commons-io.version>
     <controlsfx.version>11.2.4</controlsfx.version>
@@ -192,11 +191,6 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>commons-cli</groupId>
-        <artifactId>commons-cli</artifactId>
-        <version>${commons-cli.version}</version>
       </dependency>
 
       <!-- the wire -->
@@ -550,6 +544,12 @@
                   <remove-signature jar="bcprov-jdk18on-${bouncycastle.version}"/>
                   <remove-signature jar="bcpkix-jdk18on-${bouncycastle.version}"/>
                   <remove-signature jar="bcutil-jdk18on-${bouncycastle.version}"/>
+                  <!-- zstd-jni would otherwise unpack its library in /tmp, which may be mounted with noexec -->
+                  <unzip dest="${jar.folder}">
+                    <fileset dir="${jar.folder}" includes="zstd-jni-*.jar"/>
+                    <patternset includes="linux/${os.arch}/*"/>
+                    <mapper type="flatten"/>
+                  </unzip>
                   <!-- the testkit refuses an engine whose sources are newer than this file -->
                   <touch file="${project.build.directory}/packaged"/>
                 </target>
