@@ -92,7 +92,7 @@ final class CheckCommand extends ConsoleCommand {
                             ignoreMutes,
                             invocation.clock());
             check.notice().ifPresent(invocation::warn);
-            return new CheckResult(target(), check.assessment());
+            return new CheckResult(target(), check.health());
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.pileus.command;
 
 import dev.pileus.api.Json;
-import dev.pileus.model.health.Assessment;
+import dev.pileus.model.health.HealthReport;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.time.Instant;
@@ -93,7 +93,7 @@ final class CheckJson {
     }
 
     private static void add(
-            List<Assessment.Skipped> checks,
+            List<HealthReport.Skipped> checks,
             boolean applicable,
             ArrayNode list,
             Messages messages) {

@@ -1,7 +1,7 @@
 package dev.pileus.command;
 
-import dev.pileus.model.health.CheckFinding;
-import dev.pileus.model.health.CheckId;
+import dev.pileus.model.health.CheckCode;
+import dev.pileus.model.health.Finding;
 import dev.pileus.model.health.Severity;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -144,20 +144,20 @@ final class CheckJunit {
         }
     }
 
-    private void startCase(String className, CheckId code, String subject)
+    private void startCase(String className, CheckCode code, String subject)
             throws XMLStreamException {
         xml.writeCharacters("\n    ");
         xml.writeStartElement("testcase");
         caseName(className, code, subject);
     }
 
-    private void caseName(String className, CheckId code, String subject)
+    private void caseName(String className, CheckCode code, String subject)
             throws XMLStreamException {
         attribute("classname", className);
         attribute("name", (code + " " + subject).strip());
     }
 
-    private void body(CheckFinding finding) throws XMLStreamException {
+    private void body(Finding finding) throws XMLStreamException {
         if (finding.severity() == Severity.NOTE) {
             xml.writeStartElement("system-out");
         } else {

@@ -1,6 +1,6 @@
 package dev.pileus.command;
 
-import dev.pileus.model.health.HealthChecks;
+import dev.pileus.model.health.CheckCode;
 import dev.pileus.model.health.Severity;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -70,7 +70,7 @@ final class CheckMetrics {
         gauge(
                 "unchecked",
                 "1 if a check could not run, or not for everything.",
-                HealthChecks.ids().stream()
+                Stream.of(CheckCode.values())
                         .map(code ->
                                 new Sample(
                                         label("code", code.name()),

@@ -1,15 +1,15 @@
 package dev.pileus.command;
 
 import dev.pileus.model.fleet.ClusterCheck;
-import dev.pileus.model.health.Assessment;
-import dev.pileus.model.health.HealthChecks;
+import dev.pileus.model.health.CheckCode;
+import dev.pileus.model.health.HealthReport;
 import dev.pileus.model.text.Phrase;
 import java.time.Instant;
 
 /// What `pileus check` prints, in any format.
 ///
 /// @param target the cluster as `--connect` named it
-record CheckResult(String target, Assessment report) {
+record CheckResult(String target, HealthReport report) {
     /// The exit status when something could not be checked.
     static final int UNKNOWN = 3;
 
@@ -30,6 +30,6 @@ record CheckResult(String target, Assessment report) {
 
     /// Returns whether any check could run to its end.
     boolean isReached() {
-        return report.unchecked().size() < HealthChecks.ids().size();
+        return report.unchecked().size() < CheckCode.values().length;
     }
 }

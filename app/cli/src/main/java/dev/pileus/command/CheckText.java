@@ -1,8 +1,8 @@
 package dev.pileus.command;
 
 import dev.pileus.model.fleet.FleetColumn;
-import dev.pileus.model.health.Assessment;
-import dev.pileus.model.health.CheckId;
+import dev.pileus.model.health.CheckCode;
+import dev.pileus.model.health.HealthReport;
 import dev.pileus.model.text.Messages;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -81,8 +81,8 @@ final class CheckText {
 
     /// Formats the skipped checks, with one entry for each distinct reason.
     private static List<String> skipped(
-            String key, List<Assessment.Skipped> checks, Messages messages) {
-        var byReason = new LinkedHashMap<String, List<CheckId>>();
+            String key, List<HealthReport.Skipped> checks, Messages messages) {
+        var byReason = new LinkedHashMap<String, List<CheckCode>>();
         checks.forEach(one ->
                 byReason.computeIfAbsent(messages.text(one.reason()), _ -> new ArrayList<>())
                         .add(one.code()));
@@ -93,7 +93,7 @@ final class CheckText {
                                         String.join(
                                                 ", ",
                                                 alike.getValue().stream()
-                                                        .map(CheckId::name)
+                                                        .map(CheckCode::name)
                                                         .toList()))
                                 + "\n"
                                 + alike.getKey())

@@ -14,7 +14,7 @@ record FleetResult(List<Fleet.Report> reports, Optional<CheckResult> failure) {
     private static final List<Integer> WORST_FIRST = List.of(2, CheckResult.UNKNOWN, 1, 0);
 
     static CheckResult resultOf(Fleet.Report report) {
-        return new CheckResult(report.summary().entry().name(), report.assessment());
+        return new CheckResult(report.summary().entry().name(), report.health());
     }
 
     List<CheckResult> results() {

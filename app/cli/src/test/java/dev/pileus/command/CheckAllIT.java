@@ -12,7 +12,7 @@ import dev.pileus.model.connections.IdentityChoice;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.OwnIdentity;
 import dev.pileus.model.connections.SavedConnection;
-import dev.pileus.model.health.HealthChecks;
+import dev.pileus.model.fleet.ClusterCheck;
 import dev.pileus.model.health.MuteBook;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.Command;
@@ -194,8 +194,8 @@ class CheckAllIT {
                         .cluster()) {
             var now = clock.instant();
             MuteBook.of(home, connection)
-                    .add(
-                            HealthChecks.assess(connection, clock).findings(),
+                    .mute(
+                            ClusterCheck.run(connection, home, true, clock).health().findings(),
                             now,
                             now.plus(Duration.ofDays(1)));
         }

@@ -9,7 +9,7 @@ import dev.pileus.client.remotes.Remote;
 import dev.pileus.client.remotes.StockClient;
 import dev.pileus.model.connections.ConnectionBook;
 import dev.pileus.model.connections.Connector;
-import dev.pileus.model.health.HealthChecks;
+import dev.pileus.model.health.CheckCode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -122,7 +122,7 @@ class CheckAllTest {
                         .parse(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)))
                         .getDocumentElement();
         assertThat(root.getElementsByTagName("testsuite").getLength()).isEqualTo(50);
-        assertThat(root.getAttribute("errors")).asInt().isEqualTo(50 * HealthChecks.ids().size());
+        assertThat(root.getAttribute("errors")).asInt().isEqualTo(50 * CheckCode.values().length);
     }
 
     private static String check(InProcessCommand command, String option) {

@@ -3,12 +3,10 @@ package dev.pileus.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Json;
-import dev.pileus.model.health.Assessment;
-import dev.pileus.model.health.Assessment.Skipped;
 import dev.pileus.model.health.CheckCode;
-import dev.pileus.model.health.CheckFinding;
-import dev.pileus.model.health.CheckId;
-import dev.pileus.model.health.HealthChecks;
+import dev.pileus.model.health.Finding;
+import dev.pileus.model.health.HealthReport;
+import dev.pileus.model.health.HealthReport.Skipped;
 import dev.pileus.model.health.Remedy;
 import dev.pileus.model.health.Severity;
 import dev.pileus.model.text.Language;
@@ -33,9 +31,7 @@ class CheckFormatsTest {
     private static final Messages ENGLISH = new Messages(Language.ENGLISH, Clock.systemUTC());
     private static final String HOSTILE = "a\"<&]]>\\\nError forged\u001b[2J\u009b\u0000\u202e";
     private static final List<Skipped> GAP =
-            List.of(
-                    new Skipped(
-                            CheckId.of(CheckCode.CLOCK_SKEW), Phrase.verbatim("m2 is silent.")));
+            List.of(new Skipped(CheckCode.CLOCK_SKEW, Phrase.verbatim("m2 is silent.")));
 
     @TempDir Path directory;
 
@@ -47,8 +43,8 @@ class CheckFormatsTest {
         var findings =
                 Stream.of(severities)
                         .map(one ->
-                                new CheckFinding(
-                                        CheckId.of(CheckCode.MEMBER_OFFLINE),
+                                new Finding(
+                                        CheckCode.MEMBER_OFFLINE,
                                         one,
                                         HOSTILE,
                                         0,
@@ -58,20 +54,17 @@ class CheckFormatsTest {
                         .toList();
         var exempt =
                 List.of(
-                        new Skipped(
-                                CheckId.of(CheckCode.HEALING),
-                                Phrase.of("health.exempt.noHealing")),
-                        new Skipped(
-                                CheckId.of(CheckCode.CPU_MIX),
-                                Phrase.of("health.exempt.noMachines")));
+                        new Skipped(CheckCode.HEALING, Phrase.of("health.exempt.noHealing")),
+                        new Skipped(CheckCode.CPU_MIX, Phrase.of("health.exempt.noMachines")));
         return new CheckResult(
                 "prod",
-                new Assessment(
+                new HealthReport(
                         Instant.EPOCH,
                         findings,
                         unchecked,
-                        List.of(CheckId.of(CheckCode.POOL_FULL)),
+                        List.of(CheckCode.POOL_FULL),
                         exempt,
+                        List.of(),
                         List.of(),
                         List.of()));
     }
@@ -175,9 +168,9 @@ class CheckFormatsTest {
                 .startsWith("The cluster could not be checked. There is no server");
         var json = Json.mapper().readTree(unreachable("json"));
         assertThat(json.get("findings")).isEmpty();
-        assertThat(json.get("unchecked")).hasSize(HealthChecks.ids().size());
+        assertThat(json.get("unchecked")).hasSize(CheckCode.values().length);
         assertThat(parse(unreachable("junit")).getElementsByTagName("error").getLength())
-                .isEqualTo(HealthChecks.ids().size());
+                .isEqualTo(CheckCode.values().length);
         assertThat(unreachable("prometheus"))
                 .containsPattern("pileus_check_up\\{.*} 0\n")
                 .doesNotContain("pileus_check_findings");

@@ -196,7 +196,7 @@ final class OpenCluster implements AutoCloseable {
                         live::refresh,
                         new RecentChanges(recorded));
         health.offer(live.observations());
-        ReportDialog.offer(context, health::assessment);
+        ReportDialog.offer(context, health::report);
         ScriptletEditor.addTo(new ClusterSettingsView(context), context).offer();
         new WarningActions(context).offer();
         new InstanceWindow(context).offer();

@@ -3,8 +3,7 @@ package dev.pileus.desktop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.connections.Opening;
-import dev.pileus.model.health.HealthChecks;
-import dev.pileus.model.health.MuteBook;
+import dev.pileus.model.fleet.ClusterCheck;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -51,8 +50,7 @@ class HealthWiringIT {
             window.photograph("health-muted");
 
             var elsewhere =
-                    MuteBook.of(settings, cluster)
-                            .apply(HealthChecks.check(cluster, window.services().time()));
+                    ClusterCheck.run(cluster, settings, false, window.services().time()).health();
             assertThat(elsewhere.muted()).hasSize(60);
             window.click(".finding-PRIVILEGED .health-unmute");
             window.awaitSaid("60 warnings.");

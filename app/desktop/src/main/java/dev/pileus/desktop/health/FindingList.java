@@ -1,11 +1,11 @@
 package dev.pileus.desktop.health;
 
 import dev.pileus.desktop.theme.Widgets;
-import dev.pileus.model.health.Assessment;
-import dev.pileus.model.health.CheckFinding;
-import dev.pileus.model.health.CheckFindingGroup;
-import dev.pileus.model.health.CheckId;
+import dev.pileus.model.health.CheckCode;
+import dev.pileus.model.health.Finding;
+import dev.pileus.model.health.FindingGroup;
 import dev.pileus.model.health.GroupEvidence;
+import dev.pileus.model.health.HealthReport;
 import dev.pileus.model.health.Remedy;
 import dev.pileus.model.health.Severity;
 import dev.pileus.model.text.Messages;
@@ -55,9 +55,9 @@ final class FindingList {
     /// The number of findings shown for each expanded group.
     private final Map<Kind, Integer> unfolded = new HashMap<>();
 
-    private Optional<Assessment> report = Optional.empty();
+    private Optional<HealthReport> report = Optional.empty();
 
-    private record Kind(CheckId code, Severity severity, boolean muted) {}
+    private record Kind(CheckCode code, Severity severity, boolean muted) {}
 
     /// The cache key of a finding's row: all data that the row shows or acts on, so that it is
     /// rebuilt only when that changes.
@@ -72,7 +72,7 @@ final class FindingList {
         this.muted = new HealthRows(muted);
     }
 
-    void show(Optional<Assessment> newest) {
+    void show(Optional<HealthReport> newest) {
         report = newest;
         draw();
     }
@@ -80,12 +80,12 @@ final class FindingList {
     private void draw() {
         report.ifPresent(known -> {
             known.groups().forEach(group -> add(active, group, Map.of()));
-            var ends = new HashMap<CheckFinding, Instant>();
+            var ends = new HashMap<Finding, Instant>();
             known.muted().forEach(one -> ends.put(one.finding(), one.until()));
             if (!ends.isEmpty()) {
                 muted.addHeading(messages.text("health.heading.muted"));
             }
-            CheckFindingGroup.of(known.muted().stream().map(Assessment.Muted::finding).toList())
+            FindingGroup.of(known.muted().stream().map(HealthReport.Muted::finding).toList())
                     .forEach(group -> add(muted, group, ends));
         });
         active.commit();
@@ -95,7 +95,7 @@ final class FindingList {
     /// Adds the row for a group of health findings and, if it is expanded, a row for each finding.
     ///
     /// @param ends when the mute of each finding ends; empty for findings that are not muted
-    private void add(HealthRows rows, CheckFindingGroup group, Map<CheckFinding, Instant> ends) {
+    private void add(HealthRows rows, FindingGroup group, Map<Finding, Instant> ends) {
         var kind = new Kind(group.first().code(), group.first().severity(), !ends.isEmpty());
         var advice = group.first().remedy().advice();
         // Shows the advice once, on the group's row, if all its findings have the same.
@@ -105,7 +105,7 @@ final class FindingList {
         int shown = group.isSingle() ? 0 : unfolded.getOrDefault(kind, 0);
         group.findings().stream()
                 .limit(shown)
-                .map(one -> new CheckFindingGroup(List.of(one)))
+                .map(one -> new FindingGroup(List.of(one)))
                 .forEach(one -> addRow(rows, kind, one, note(one, ends, !common), true));
         int left = group.findings().size() - shown;
         if (shown > 0 && left > 0) {
@@ -130,7 +130,7 @@ final class FindingList {
     }
 
     private void addRow(
-            HealthRows rows, Kind kind, CheckFindingGroup group, Phrase note, boolean nested) {
+            HealthRows rows, Kind kind, FindingGroup group, Phrase note, boolean nested) {
         var remedy = group.first().remedy();
         var evidence =
                 report.map(known -> GroupEvidence.of(group, known)).orElseGet(group::evidence);
@@ -152,8 +152,7 @@ final class FindingList {
 
     /// Returns the last line of a finding's row: when its mute ends or, if it is not muted and
     /// `advises` is true, the remedy.
-    private static Phrase note(
-            CheckFindingGroup group, Map<CheckFinding, Instant> ends, boolean advises) {
+    private static Phrase note(FindingGroup group, Map<Finding, Instant> ends, boolean advises) {
         if (ends.isEmpty()) {
             return advises ? group.first().remedy().advice() : Phrase.verbatim("");
         }
@@ -162,7 +161,7 @@ final class FindingList {
                 Collections.min(group.findings().stream().map(ends::get).toList()));
     }
 
-    private HBox row(Kind kind, CheckFindingGroup group, List<String> texts) {
+    private HBox row(Kind kind, FindingGroup group, List<String> texts) {
         var lines = new ArrayList<Label>();
         lines.add(Widgets.uncut(texts.get(0), "health-name"));
         lines.add(Widgets.uncut(texts.get(1), "health-detail"));
@@ -195,7 +194,7 @@ final class FindingList {
         };
     }
 
-    private Button remedyLink(CheckFinding finding) {
+    private Button remedyLink(Finding finding) {
         var link =
                 HealthRows.link(
                         messages.text(finding.remedy().label()),
@@ -225,7 +224,7 @@ final class FindingList {
         draw();
     }
 
-    private Button muteLink(Kind kind, CheckFindingGroup group, String headline) {
+    private Button muteLink(Kind kind, FindingGroup group, String headline) {
         Button link;
         if (kind.muted()) {
             link =
@@ -246,7 +245,7 @@ final class FindingList {
         return link;
     }
 
-    private ContextMenu durations(CheckFindingGroup group) {
+    private ContextMenu durations(FindingGroup group) {
         var menu = new ContextMenu();
         for (var choice : MUTES) {
             var item = new MenuItem(messages.text("health.mute." + choice.getKey()));

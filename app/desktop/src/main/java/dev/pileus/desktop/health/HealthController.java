@@ -4,8 +4,8 @@ import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.theme.ToneStyle;
 import dev.pileus.desktop.theme.Widgets;
-import dev.pileus.model.health.Assessment;
 import dev.pileus.model.health.CheckCode;
+import dev.pileus.model.health.HealthReport;
 import dev.pileus.model.health.HealthState;
 import dev.pileus.model.health.Severity;
 import dev.pileus.model.text.Messages;
@@ -89,9 +89,9 @@ final class HealthController {
 
     /// Returns the health report's headline, plus a warning if the database has no spare voter,
     /// since no voter may then be stopped. An overload that gives the colour takes its place.
-    static Phrase headline(Assessment report) {
+    static Phrase headline(HealthReport report) {
         return report.findings().stream()
-                .filter(one -> one.code().is(CheckCode.NO_SPARE_VOTE))
+                .filter(one -> one.code() == CheckCode.NO_SPARE_VOTE)
                 .findFirst()
                 .map(one -> one.headline())
                 .map(more -> Phrase.of("health.banner", report.headline(), more))

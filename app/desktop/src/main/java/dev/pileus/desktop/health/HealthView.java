@@ -15,8 +15,7 @@ import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.definitions.warnings.WarningGroup;
-import dev.pileus.model.health.Assessment;
-import dev.pileus.model.health.CheckFinding;
+import dev.pileus.model.health.Finding;
 import dev.pileus.model.health.HealthReport;
 import dev.pileus.model.health.HealthState;
 import dev.pileus.model.health.Remedy;
@@ -56,9 +55,9 @@ final class HealthView {
 
         void propose(PlanRequest request);
 
-        void mute(List<CheckFinding> findings, Duration duration);
+        void mute(List<Finding> findings, Duration duration);
 
-        void unmute(List<CheckFinding> findings);
+        void unmute(List<Finding> findings);
     }
 
     HealthView(Shell shell, Commands commands, Content recent, Supplier<ClusterImage> image) {
@@ -68,12 +67,12 @@ final class HealthView {
         this.image = image;
     }
 
-    List<CapacityLine> capacity(Assessment report) {
+    List<CapacityLine> capacity(HealthReport report) {
         return CapacityLine.of(report.capacityRows(), image.get());
     }
 
     /// Counts the checks, and the server's new warnings as their own badge does.
-    Phrase tally(Assessment report) {
+    Phrase tally(HealthReport report) {
         long fresh =
                 WarningGroup.of(image.get().warnings()).stream()
                         .filter(WarningGroup::isNew)
@@ -139,7 +138,7 @@ final class HealthView {
         shell.tell(Tone.OK, Phrase.of("health.copied", command));
     }
 
-    void remedy(CheckFinding finding) {
+    void remedy(Finding finding) {
         // The released steps of a remedy lack the diagnosis, so its label stands for it.
         var label = finding.remedy().label();
         switch (finding.remedy().step()) {
@@ -171,7 +170,7 @@ final class HealthView {
     }
 
     /// Returns the colour of the page's summary, the badge and the label alike.
-    static Tone tone(Assessment report) {
+    static Tone tone(HealthReport report) {
         return switch (report.verdict()) {
             case ERRORS -> Tone.DANGER;
             case WARNINGS -> Tone.CAUTION;
@@ -184,13 +183,13 @@ final class HealthView {
     }
 
     /// Names the overloaded members, unless the checks have something worse to say.
-    static Optional<Phrase> overload(Assessment report) {
+    static Optional<Phrase> overload(HealthReport report) {
         return Optional.of(report.overloaded())
                 .filter(names -> !names.isEmpty() && report.verdict() == HealthReport.Verdict.FINE)
                 .map(names -> Phrase.of("health.pill.overloaded", Phrase.firstOf(names, 2, ", ")));
     }
 
-    private static int serious(Assessment report) {
+    private static int serious(HealthReport report) {
         return report.count(Severity.ERROR) + report.count(Severity.WARNING);
     }
 
@@ -216,7 +215,7 @@ final class HealthView {
         };
     }
 
-    static Pill pill(Assessment report) {
+    static Pill pill(HealthReport report) {
         var hint = Phrase.of("health.pill.hint", HealthController.headline(report), report.tally());
         var overload = overload(report);
         if (overload.isPresent()) {

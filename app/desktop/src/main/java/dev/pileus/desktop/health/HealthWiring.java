@@ -11,9 +11,9 @@ import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.cluster.live.ObservationSink;
 import dev.pileus.model.forecast.StockCommand;
-import dev.pileus.model.health.Assessment;
 import dev.pileus.model.health.CephSurvey;
-import dev.pileus.model.health.CheckFinding;
+import dev.pileus.model.health.Finding;
+import dev.pileus.model.health.HealthReport;
 import dev.pileus.model.health.HealthState;
 import dev.pileus.model.health.HealthWatch;
 import dev.pileus.model.health.MuteBook;
@@ -69,7 +69,7 @@ public final class HealthWiring implements HealthView.Commands {
     }
 
     /// Returns the findings that the view shows; empty while there are none.
-    public Optional<Assessment> assessment() {
+    public Optional<HealthReport> report() {
         return view.state().getValue() instanceof HealthState.Checked checked
                 ? Optional.of(checked.report())
                 : Optional.empty();
@@ -83,7 +83,7 @@ public final class HealthWiring implements HealthView.Commands {
                         && !image.pending().contains(Part.WARNINGS))) {
             var mutes = MuteBook.of(configuration, context.connection());
             var watch =
-                    HealthWatch.assess(
+                    HealthWatch.start(
                             context.server(),
                             now -> CephSurvey.take(context.connection().cephServices(), now, time),
                             image,
@@ -126,14 +126,14 @@ public final class HealthWiring implements HealthView.Commands {
     }
 
     @Override
-    public void mute(List<CheckFinding> findings, Duration duration) {
+    public void mute(List<Finding> findings, Duration duration) {
         var now = time.instant();
-        change(mutes -> mutes.add(findings, now, now.plus(duration)));
+        change(mutes -> mutes.mute(findings, now, now.plus(duration)));
     }
 
     @Override
-    public void unmute(List<CheckFinding> findings) {
-        change(mutes -> mutes.remove(findings));
+    public void unmute(List<Finding> findings) {
+        change(mutes -> mutes.unmute(findings));
     }
 
     private interface MuteChange {

@@ -1,8 +1,8 @@
 package dev.pileus.desktop.health;
 
 import dev.pileus.desktop.theme.Widgets;
-import dev.pileus.model.health.Assessment;
-import dev.pileus.model.health.CheckId;
+import dev.pileus.model.health.CheckCode;
+import dev.pileus.model.health.HealthReport;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ final class SkippedList {
     private final Messages messages;
     private final HealthRows unchecked;
     private final HealthRows others;
-    private Optional<Assessment> report = Optional.empty();
+    private Optional<HealthReport> report = Optional.empty();
     private boolean unfolded;
 
     SkippedList(Messages messages, VBox unchecked, VBox others) {
@@ -37,7 +37,7 @@ final class SkippedList {
         this.others = new HealthRows(others);
     }
 
-    void show(Optional<Assessment> newest) {
+    void show(Optional<HealthReport> newest) {
         report = newest;
         draw();
     }
@@ -56,7 +56,7 @@ final class SkippedList {
         others.commit();
     }
 
-    private void addOthers(Assessment known) {
+    private void addOthers(HealthReport known) {
         var title =
                 messages.text("health.heading.passed", known.passed().size())
                         + (known.notApplicable().isEmpty()
@@ -105,8 +105,8 @@ final class SkippedList {
         return messages.text(unfolded ? "health.collapse" : "health.expand");
     }
 
-    private void addByReason(HealthRows rows, List<Assessment.Skipped> checks, Ikon icon) {
-        var byReason = new LinkedHashMap<String, List<CheckId>>();
+    private void addByReason(HealthRows rows, List<HealthReport.Skipped> checks, Ikon icon) {
+        var byReason = new LinkedHashMap<String, List<CheckCode>>();
         checks.forEach(one ->
                 byReason.computeIfAbsent(messages.text(one.reason()), _ -> new ArrayList<>())
                         .add(one.code()));
@@ -114,7 +114,7 @@ final class SkippedList {
                 rows.add(List.of(reason, codes), () -> row(reason, codes, icon)));
     }
 
-    private Node row(String reason, List<CheckId> codes, Ikon icon) {
+    private Node row(String reason, List<CheckCode> codes, Ikon icon) {
         var titles =
                 codes.stream()
                         .map(code -> messages.text(code.title()))

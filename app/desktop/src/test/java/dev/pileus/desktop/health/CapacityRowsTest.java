@@ -9,10 +9,10 @@ import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
-import dev.pileus.model.health.Assessment;
 import dev.pileus.model.health.CapacityRow;
 import dev.pileus.model.health.DomainCapacity;
 import dev.pileus.model.health.HealthChecks;
+import dev.pileus.model.health.HealthReport;
 import dev.pileus.model.health.HealthSurvey;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
@@ -30,7 +30,7 @@ class CapacityRowsTest {
     private final ClusterImage idle = Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3").image();
 
     private static List<CapacityRow> rows(ClusterImage image) {
-        return HealthChecks.assess(image, HealthSurvey.NONE, image.takenAt()).capacityRows();
+        return HealthChecks.evaluate(image, HealthSurvey.NONE, image.takenAt()).capacityRows();
     }
 
     private static List<CapacityLine> lines(ClusterImage image) {
@@ -62,7 +62,7 @@ class CapacityRowsTest {
                                 List.of(),
                                 idle.definitions()));
         var fine =
-                new Assessment(
+                new HealthReport(
                         idle.takenAt(),
                         List.of(),
                         List.of(),

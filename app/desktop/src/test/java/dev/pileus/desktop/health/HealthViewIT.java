@@ -20,7 +20,8 @@ import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.health.CephSurvey;
-import dev.pileus.model.health.CheckFinding;
+import dev.pileus.model.health.CheckCode;
+import dev.pileus.model.health.Finding;
 import dev.pileus.model.health.HealthChecks;
 import dev.pileus.model.health.HealthState;
 import dev.pileus.model.health.HealthSurvey;
@@ -69,12 +70,12 @@ class HealthViewIT {
                 }
 
                 @Override
-                public void mute(List<CheckFinding> findings, Duration duration) {
+                public void mute(List<Finding> findings, Duration duration) {
                     done.add(duration);
                 }
 
                 @Override
-                public void unmute(List<CheckFinding> findings) {
+                public void unmute(List<Finding> findings) {
                     done.add(findings);
                 }
             };
@@ -97,7 +98,7 @@ class HealthViewIT {
                             Map.of()));
         }
         var report =
-                HealthChecks.assess(
+                HealthChecks.evaluate(
                         image, new HealthSurvey(facts, Map.of(), ceph), SampleCluster.NOW);
         console.show(image);
         Desktop.act(() -> {
@@ -210,7 +211,7 @@ class HealthViewIT {
             assertThat(
                             console.says(
                                     "Health is not fully known: "
-                                            + HealthChecks.ids().size()
+                                            + CheckCode.values().length
                                             + " checks could not run."))
                     .isTrue();
             assertThat(FxThread.ask(() -> console.shell().health().get()).map(Pill::tone))

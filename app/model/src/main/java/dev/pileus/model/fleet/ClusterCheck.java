@@ -8,9 +8,10 @@ import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.live.FreshImage;
 import dev.pileus.model.connections.ClusterConnection;
-import dev.pileus.model.health.Assessment;
 import dev.pileus.model.health.CephSurvey;
+import dev.pileus.model.health.CheckCode;
 import dev.pileus.model.health.HealthChecks;
+import dev.pileus.model.health.HealthReport;
 import dev.pileus.model.health.MuteBook;
 import dev.pileus.model.hosts.SavedHosts;
 import dev.pileus.model.hosts.services.HostInquiry;
@@ -21,16 +22,14 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// One run of the health checks on an open cluster, with what this computer has saved about it.
 ///
 /// @param trouble why the cluster could not be read, although the connection has opened
 /// @param notice why the mutes could not be used
 public record ClusterCheck(
-        Assessment assessment,
-        FleetFacts facts,
-        Optional<Trouble> trouble,
-        Optional<Phrase> notice) {
+        HealthReport health, FleetFacts facts, Optional<Trouble> trouble, Optional<Phrase> notice) {
 
     /// Reads and checks a cluster, and keeps no image of it. Blocks.
     ///
@@ -51,10 +50,10 @@ public record ClusterCheck(
                         HostServices.witness(read).stream().toList(),
                         time);
         var all =
-                HealthChecks.assess(
+                HealthChecks.check(
                         api, image, CephSurvey.take(connection.cephServices(), image, time), time);
         var mutes = MuteBook.of(directory, connection);
-        var counted = ignoreMutes ? all : mutes.applyTo(all);
+        var counted = ignoreMutes ? all : mutes.apply(all);
         return new ClusterCheck(
                 counted,
                 FleetFacts.of(connection.server(), image),
@@ -64,12 +63,13 @@ public record ClusterCheck(
                 mutes.notice());
     }
 
-    /// Returns an assessment in which no check has run.
-    public static Assessment unchecked(Instant at, Phrase reason) {
+    /// Returns a report in which no check has run.
+    public static HealthReport unchecked(Instant at, Phrase reason) {
         var unchecked =
-                HealthChecks.ids().stream()
-                        .map(code -> new Assessment.Skipped(code, reason))
+                Stream.of(CheckCode.values())
+                        .map(code -> new HealthReport.Skipped(code, reason))
                         .toList();
-        return new Assessment(at, List.of(), unchecked, List.of(), List.of(), List.of(), List.of());
+        return new HealthReport(
+                at, List.of(), unchecked, List.of(), List.of(), List.of(), List.of(), List.of());
     }
 }

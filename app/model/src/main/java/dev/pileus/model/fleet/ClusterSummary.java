@@ -1,6 +1,6 @@
 package dev.pileus.model.fleet;
 
-import dev.pileus.model.health.Assessment;
+import dev.pileus.model.health.HealthReport;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -67,7 +67,7 @@ public record ClusterSummary(
                 reason.recovery());
     }
 
-    static ClusterSummary of(FleetEntry entry, Instant at, Assessment report, FleetFacts facts) {
+    static ClusterSummary of(FleetEntry entry, Instant at, HealthReport report, FleetFacts facts) {
         var condition =
                 switch (report.verdict()) {
                     case ERRORS -> Condition.ERRORS;
@@ -78,7 +78,7 @@ public record ClusterSummary(
         return new ClusterSummary(entry, at, condition, worst(report), facts, Recovery.RETRY);
     }
 
-    private static Remark worst(Assessment report) {
+    private static Remark worst(HealthReport report) {
         var detail = new Phrase.Joined(" ", List.of(report.headline(), report.tally()));
         return switch (report.verdict()) {
             case ERRORS, WARNINGS -> {

@@ -10,7 +10,7 @@ import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.Route;
 import dev.pileus.model.connections.SavedConnection;
-import dev.pileus.model.health.Assessment;
+import dev.pileus.model.health.HealthReport;
 import dev.pileus.model.health.Severity;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.Fingerprint;
@@ -55,7 +55,7 @@ public final class Fleet {
     /// @param notice why the mutes could not be used
     public record Report(
             ClusterSummary summary,
-            Assessment assessment,
+            HealthReport health,
             Optional<Instant> unknownSince,
             Optional<Phrase> notice) {}
 
@@ -125,7 +125,7 @@ public final class Fleet {
         try (connection) {
             connection.mark(new SavedConnection.ConnectionMark(connection.mark().purpose(), true));
             var check = ClusterCheck.run(connection, book.directory(), ignoreMutes, time);
-            if (check.trouble().isPresent() && check.assessment().count(Severity.ERROR) == 0) {
+            if (check.trouble().isPresent() && check.health().count(Severity.ERROR) == 0) {
                 return unknown(
                         entry,
                         start,
@@ -133,8 +133,8 @@ public final class Fleet {
                                 new Opening.Failed(entry.connection(), check.trouble().get())));
             }
             return new Report(
-                    ClusterSummary.of(entry, start, check.assessment(), check.facts()),
-                    check.assessment(),
+                    ClusterSummary.of(entry, start, check.health(), check.facts()),
+                    check.health(),
                     Optional.empty(),
                     check.notice());
         }

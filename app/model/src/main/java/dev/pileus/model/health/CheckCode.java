@@ -2,8 +2,8 @@ package dev.pileus.model.health;
 
 import dev.pileus.model.text.Phrase;
 
-/// The health checks. The names are stable: scripts and stored mutes use them. The results of a
-/// check that has no constant are reported under the closest one.
+/// The health checks. The names are stable: scripts and stored mutes use them. They run in this
+/// order, which is that of their reference page.
 public enum CheckCode {
     MEMBER_OFFLINE,
     MEMBER_SILENT,
@@ -30,10 +30,17 @@ public enum CheckCode {
     BACKUP_PINS,
     PRIVILEGED,
     METRICS_OPEN,
-    CEPH_HEALTH;
+    CEPH_HEALTH,
+    CEPH_HOSTS,
+    OVN_DATABASES,
+    OVN_GATEWAYS,
+    OTHER_SERVICES,
+    BACKUPS,
+    LEFT_PAUSED,
+    APART;
 
     /// Returns what the check looks for, such as "Offline members".
     public Phrase title() {
-        return CheckId.of(this).title();
+        return Phrase.of("health.title." + name());
     }
 }

@@ -33,11 +33,11 @@ import java.util.stream.Stream;
 final class CheckRun {
     private static final int NAMED = 3;
 
-    private final CheckId code;
+    private final CheckCode code;
     private final ClusterImage image;
     private final HealthSurvey survey;
     private final Instant now;
-    private final List<CheckFinding> findings = new ArrayList<>();
+    private final List<Finding> findings = new ArrayList<>();
     private final Set<Phrase> gaps = new LinkedHashSet<>();
 
     /// The members that could not be checked, by the message key of the reason.
@@ -45,7 +45,7 @@ final class CheckRun {
 
     private Optional<Phrase> exemption = Optional.empty();
 
-    CheckRun(CheckId code, ClusterImage image, HealthSurvey survey, Instant now) {
+    CheckRun(CheckCode code, ClusterImage image, HealthSurvey survey, Instant now) {
         this.code = code;
         this.image = image;
         this.survey = survey;
@@ -220,8 +220,7 @@ final class CheckRun {
             Phrase headline,
             Phrase evidence,
             Remedy remedy) {
-        findings.add(
-                new CheckFinding(code, severity, subject, magnitude, headline, evidence, remedy));
+        findings.add(new Finding(code, severity, subject, magnitude, headline, evidence, remedy));
     }
 
     /// Records a finding whose link selects the instance.
@@ -237,7 +236,7 @@ final class CheckRun {
                 Remedy.show(advice, instance));
     }
 
-    List<CheckFinding> findings() {
+    List<Finding> findings() {
         return findings;
     }
 

@@ -27,11 +27,6 @@ public record Finding(
         return Phrase.of("health.message", headline, evidence);
     }
 
-    /// Returns whether another finding has the same check code and subject, regardless of severity.
-    public boolean isSameAs(Finding other) {
-        return code == other.code && subject.equals(other.subject);
-    }
-
     static String subject(String project, String name) {
         return project.isEmpty() || project.equals(Project.DEFAULT) ? name : project + "/" + name;
     }

@@ -7,8 +7,8 @@ public final class GroupEvidence {
     private GroupEvidence() {}
 
     /// Returns a group's evidence. If the group shows a count, adds why that may be too low.
-    public static Phrase of(CheckFindingGroup group, Assessment assessment) {
-        return assessment.unchecked().stream()
+    public static Phrase of(FindingGroup group, HealthReport report) {
+        return report.unchecked().stream()
                 .filter(gap -> !group.isSingle() && gap.code().equals(group.first().code()))
                 .findFirst()
                 .map(gap -> Phrase.of("health.group.incomplete", group.evidence(), gap.reason()))

@@ -4,7 +4,6 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.cluster.live.FreshImage;
-import dev.pileus.model.connections.ClusterConnection;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -26,87 +25,46 @@ public final class HealthChecks {
 
     /// Orders findings by descending severity. Within a severity `NO_SPARE_VOTE` comes first, since
     /// the risk to the database matters more than the member that causes it.
-    private static final Comparator<CheckFinding> ORDER =
-            Comparator.comparing(CheckFinding::severity)
+    private static final Comparator<Finding> ORDER =
+            Comparator.comparing(Finding::severity)
                     .reversed()
-                    .thenComparing(one -> !one.code().is(CheckCode.NO_SPARE_VOTE));
+                    .thenComparing(finding -> finding.code() != CheckCode.NO_SPARE_VOTE);
 
     private HealthChecks() {}
 
-    /// Reads the cluster afresh, probes every member, and checks it. Blocks. What cannot be read is
-    /// reported as unchecked, not thrown.
-    public static HealthReport check(ClusterConnection connection, InstantSource time)
-            throws InterruptedException {
-        return ReleasedReports.report(assess(connection, time));
-    }
-
-    /// Queries the members afresh and runs the health checks on a given cluster state, for callers
-    /// that also need that state. Does not ask Ceph. Blocks.
+    /// Queries the members afresh and runs the health checks on a given cluster state and Ceph
+    /// status. Blocks. What cannot be read is reported as unchecked, not thrown.
     ///
     /// @param image from [FreshImage#read], with at least [#PARTS]
-    public static HealthReport check(ServerApi api, ClusterImage image, InstantSource time)
-            throws InterruptedException {
-        return check(api, image, new CephSurvey.Unasked(), time);
-    }
-
-    /// Queries the members afresh and runs the health checks on a given cluster state and Ceph
-    /// status. Blocks.
     public static HealthReport check(
             ServerApi api, ClusterImage image, CephSurvey ceph, InstantSource time)
             throws InterruptedException {
-        return ReleasedReports.report(assess(api, image, ceph, time));
+        var survey = HealthSurvey.take(api, image, MEMBER_TIMEOUT, time);
+        return evaluate(image, survey.with(ceph), time.instant());
     }
 
     /// Runs the health checks on data that has already been read, without asking a server. Takes
     /// time linear in members and instances.
     public static HealthReport evaluate(ClusterImage image, HealthSurvey survey, Instant now) {
-        return ReleasedReports.report(assess(image, survey, now));
-    }
-
-    /// Returns every check, in the order in which they run.
-    public static List<CheckId> ids() {
-        return CheckRegistry.ALL.stream().map(CheckRegistry.Entry::id).toList();
-    }
-
-    /// Does what `check` does, with each check under its own code.
-    public static Assessment assess(ClusterConnection connection, InstantSource time)
-            throws InterruptedException {
-
-        var api = connection.api();
-        var image = FreshImage.read(api, PARTS, MEMBER_TIMEOUT, time);
-        return assess(api, image, CephSurvey.take(connection.cephServices(), image, time), time);
-    }
-
-    /// Does what `check` does, with each check under its own code.
-    public static Assessment assess(
-            ServerApi api, ClusterImage image, CephSurvey ceph, InstantSource time)
-            throws InterruptedException {
-        var survey = HealthSurvey.take(api, image, MEMBER_TIMEOUT, time);
-        return assess(image, survey.with(ceph), time.instant());
-    }
-
-    /// Does what [#evaluate] does, with each check under its own code.
-    public static Assessment assess(ClusterImage image, HealthSurvey survey, Instant now) {
-        var findings = new ArrayList<CheckFinding>();
-        var unchecked = new ArrayList<Assessment.Skipped>();
-        var passed = new ArrayList<CheckId>();
-        var notApplicable = new ArrayList<Assessment.Skipped>();
-        for (var entry : CheckRegistry.ALL) {
-            var code = entry.id();
+        var findings = new ArrayList<Finding>();
+        var unchecked = new ArrayList<HealthReport.Skipped>();
+        var passed = new ArrayList<CheckCode>();
+        var notApplicable = new ArrayList<HealthReport.Skipped>();
+        for (var code : CheckCode.values()) {
             var run = new CheckRun(code, image, survey, now);
-            entry.check().run(run);
+            CheckRegistry.of(code).run(run);
             findings.addAll(run.findings());
-            run.gap().ifPresent(reason -> unchecked.add(new Assessment.Skipped(code, reason)));
+            run.gap().ifPresent(reason -> unchecked.add(new HealthReport.Skipped(code, reason)));
             if (run.findings().isEmpty() && run.gap().isEmpty()) {
                 run.exemption()
                         .ifPresentOrElse(
-                                reason -> notApplicable.add(new Assessment.Skipped(code, reason)),
+                                reason -> notApplicable.add(new HealthReport.Skipped(code, reason)),
                                 () -> passed.add(code));
             }
         }
         findings.sort(ORDER);
         var domains = DomainCapacity.of(image);
-        return new Assessment(
+        return new HealthReport(
                 now,
                 findings,
                 unchecked,

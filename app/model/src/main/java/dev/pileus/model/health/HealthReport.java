@@ -2,12 +2,16 @@ package dev.pileus.model.health;
 
 import dev.pileus.model.text.Phrase;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The result of all health checks. A check that could inspect only part of the cluster is in
 /// `unchecked` and may also have findings. A check in `passed` or `notApplicable` is in no other
-/// list. A check without a [CheckCode] of its own counts as part of the closest one, and the
-/// subjects of its findings are `CODE:SUBJECT`.
+/// list.
 ///
 /// @param findings those that are not muted, the most serious first; list them by [#groups]
 /// @param capacity one entry per failure domain, by name; empty for a standalone server
@@ -18,7 +22,8 @@ public record HealthReport(
         List<CheckCode> passed,
         List<Skipped> notApplicable,
         List<Muted> muted,
-        List<DomainCapacity> capacity) {
+        List<DomainCapacity> capacity,
+        List<CapacityRow> capacityRows) {
     public HealthReport {
         findings = List.copyOf(findings);
         unchecked = List.copyOf(unchecked);
@@ -26,6 +31,12 @@ public record HealthReport(
         notApplicable = List.copyOf(notApplicable);
         muted = List.copyOf(muted);
         capacity = List.copyOf(capacity);
+        capacityRows = List.copyOf(capacityRows);
+    }
+
+    /// Returns the members with more load than processors. That passes too quickly to be a finding.
+    public List<String> overloaded() {
+        return capacityRows.stream().flatMap(row -> row.overloaded().stream()).toList();
     }
 
     /// A health check that did not run, or could check only part of the cluster, with the reason.
@@ -45,8 +56,26 @@ public record HealthReport(
         ERRORS
     }
 
+    /// Returns the checks that this report covers.
+    public Set<CheckCode> checks() {
+        return Stream.of(
+                        findings.stream().map(Finding::code),
+                        unchecked.stream().map(Skipped::code),
+                        passed.stream(),
+                        notApplicable.stream().map(Skipped::code),
+                        muted.stream().map(one -> one.finding().code()))
+                .flatMap(codes -> codes)
+                .collect(Collectors.toSet());
+    }
+
     public Verdict verdict() {
-        return ReleasedReports.assessment(this).verdict();
+        if (count(Severity.ERROR) > 0) {
+            return Verdict.ERRORS;
+        }
+        if (count(Severity.WARNING) > 0) {
+            return Verdict.WARNINGS;
+        }
+        return unchecked.isEmpty() ? Verdict.FINE : Verdict.UNCHECKED;
     }
 
     /// Returns the findings of one severity that are not muted.
@@ -71,12 +100,41 @@ public record HealthReport(
 
     /// Returns the counts of errors, warnings and notes as a sentence.
     public Phrase headline() {
-        return ReleasedReports.assessment(this).headline();
+        var counts = new ArrayList<Phrase>();
+        for (var severity : List.of(Severity.ERROR, Severity.WARNING, Severity.NOTE)) {
+            int count = count(severity);
+            if (count > 0) {
+                counts.add(Phrase.of("health.count." + severity.word(), count));
+            }
+        }
+        return switch (verdict()) {
+            case UNCHECKED -> Phrase.of("health.summary.unchecked", unchecked.size());
+            case FINE ->
+                    Phrase.of(muted.isEmpty() ? "health.summary.fine" : "health.summary.quiet");
+            case WARNINGS, ERRORS ->
+                    Phrase.of(
+                            "health.summary.counts",
+                            counts.stream()
+                                    .reduce((one, next) -> Phrase.of("health.and", one, next))
+                                    .orElseThrow());
+        };
     }
 
     /// Returns how many checks passed, could not run and do not apply, and how many findings are
     /// muted.
     public Phrase tally() {
-        return ReleasedReports.assessment(this).tally();
+        var parts = new ArrayList<Phrase>(List.of(Phrase.of("health.tally.passed", passed.size())));
+        if (!unchecked.isEmpty()) {
+            parts.add(Phrase.of("health.tally.unchecked", unchecked.size()));
+        }
+        if (!notApplicable.isEmpty()) {
+            parts.add(Phrase.of("health.tally.notApplicable", notApplicable.size()));
+        }
+        muted.stream()
+                .map(Muted::until)
+                .min(Comparator.naturalOrder())
+                .ifPresent(
+                        first -> parts.add(Phrase.of("health.tally.muted", muted.size(), first)));
+        return new Phrase.Joined(" · ", parts);
     }
 }

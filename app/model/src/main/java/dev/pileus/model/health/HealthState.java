@@ -12,7 +12,7 @@ public sealed interface HealthState {
     ///
     /// @param settled false while the first reads are under way, which leave some checks unchecked
     /// @param notice what is wrong with the file that stores the muted findings
-    record Checked(Assessment report, boolean settled, Optional<Phrase> notice)
+    record Checked(HealthReport report, boolean settled, Optional<Phrase> notice)
             implements HealthState {}
 
     /// A check has thrown an exception, so there is no result.

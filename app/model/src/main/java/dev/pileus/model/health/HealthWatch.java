@@ -6,11 +6,9 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.Repeater;
-import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -56,23 +54,6 @@ public final class HealthWatch implements AutoCloseable {
     private volatile CephSurvey ceph = new CephSurvey.Unasked();
     private volatile boolean surveyed;
 
-    /// The latest outcome of the continuous health checks: none yet, a report, or a failure.
-    public sealed interface State {
-        /// Nothing has been checked yet.
-        record Waiting() implements State {}
-
-        /// The health checks have produced a report.
-        ///
-        /// @param settled false while the first reads are under way, which leave some checks
-        ///   unchecked
-        /// @param notice what is wrong with the file that stores the muted findings
-        record Checked(HealthReport report, boolean settled, Optional<Phrase> notice)
-                implements State {}
-
-        /// A check has thrown an exception, so there is no result.
-        record Broken(Phrase reason) implements State {}
-    }
-
     private HealthWatch(
             Surveyor surveyor,
             Function<ClusterImage, CephSurvey> cephSource,
@@ -88,43 +69,11 @@ public final class HealthWatch implements AutoCloseable {
         this.listener = listener;
     }
 
-    /// Starts the continuous health checks without Ceph's status, and returns at once.
-    ///
-    /// @param listener called on one thread
-    public static HealthWatch start(
-            ServerApi api,
-            ClusterImage first,
-            MuteBook mutes,
-            InstantSource time,
-            Consumer<State> listener) {
-        return start(api, _ -> new CephSurvey.Unasked(), first, mutes, time, listener);
-    }
-
     /// Starts the continuous health checks, and returns at once.
     ///
     /// @param ceph reads Ceph's status; may block
     /// @param listener called on one thread
     public static HealthWatch start(
-            ServerApi api,
-            Function<ClusterImage, CephSurvey> ceph,
-            ClusterImage first,
-            MuteBook mutes,
-            InstantSource time,
-            Consumer<State> listener) {
-        return assess(api, ceph, first, mutes, time, state -> listener.accept(released(state)));
-    }
-
-    private static State released(HealthState state) {
-        return switch (state) {
-            case HealthState.Waiting() -> new State.Waiting();
-            case HealthState.Checked(var report, var settled, var notice) ->
-                    new State.Checked(ReleasedReports.report(report), settled, notice);
-            case HealthState.Broken(var reason) -> new State.Broken(reason);
-        };
-    }
-
-    /// Starts the continuous health checks, each under its own code.
-    public static HealthWatch assess(
             ServerApi api,
             Function<ClusterImage, CephSurvey> ceph,
             ClusterImage first,
@@ -252,7 +201,7 @@ public final class HealthWatch implements AutoCloseable {
                         || (!isPending(now) && (surveyed || !now.isRead()));
         HealthState state;
         try {
-            var report = mutes.applyTo(HealthChecks.assess(now, survey.with(ceph), time.instant()));
+            var report = mutes.apply(HealthChecks.evaluate(now, survey.with(ceph), time.instant()));
             state = new HealthState.Checked(report, settled, mutes.notice());
         } catch (RuntimeException failure) {
             LOG.error("The health checks failed", failure);

@@ -4,7 +4,7 @@ import java.time.Instant;
 
 /// A stored entry that hides one health finding for a period.
 ///
-/// @param code the name of a [CheckId], possibly one of a later release
+/// @param code the name of a [CheckCode], possibly one of a later release
 /// @param severity the finding's severity when it was muted
 /// @param magnitude the finding's magnitude when it was muted
 record Mute(
@@ -16,12 +16,12 @@ record Mute(
         Instant until) {
     /// Identifies a finding across runs.
     record Key(String code, String subject) {
-        static Key of(CheckFinding finding) {
+        static Key of(Finding finding) {
             return new Key(finding.code().name(), finding.subject());
         }
     }
 
-    static Mute of(CheckFinding finding, Instant since, Instant until) {
+    static Mute of(Finding finding, Instant since, Instant until) {
         return new Mute(
                 finding.code().name(),
                 finding.subject(),
@@ -36,7 +36,7 @@ record Mute(
     }
 
     /// Returns whether the mute has not expired, and the finding has not got worse.
-    boolean covers(CheckFinding finding, Instant now) {
+    boolean covers(Finding finding, Instant now) {
         int order = finding.severity().compareTo(severity);
         return now.isBefore(until)
                 && (order < 0 || (order == 0 && finding.magnitude() <= magnitude));

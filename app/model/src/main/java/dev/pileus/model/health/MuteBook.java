@@ -53,11 +53,6 @@ public final class MuteBook {
     ///
     /// @param report one that has no mutes applied yet
     public HealthReport apply(HealthReport report) {
-        return ReleasedReports.report(applyTo(ReleasedReports.assessment(report)));
-    }
-
-    /// Does what [#apply] does, for any check.
-    public Assessment applyTo(Assessment report) {
         List<Mute> stored = List.of();
         try {
             stored = file.read();
@@ -76,12 +71,6 @@ public final class MuteBook {
     ///
     /// @throws IOException if the file cannot be changed; see [#explain]
     public void mute(Collection<Finding> findings, Instant now, Instant until) throws IOException {
-        add(findings.stream().map(CheckFinding::of).toList(), now, until);
-    }
-
-    /// Does what [#mute] does, for any check.
-    public void add(Collection<CheckFinding> findings, Instant now, Instant until)
-            throws IOException {
         replace(findings, findings.stream().map(one -> Mute.of(one, now, until)).toList());
     }
 
@@ -89,11 +78,6 @@ public final class MuteBook {
     ///
     /// @throws IOException if the file cannot be changed; see [#explain]
     public void unmute(Collection<Finding> findings) throws IOException {
-        remove(findings.stream().map(CheckFinding::of).toList());
-    }
-
-    /// Does what [#unmute] does, for any check.
-    public void remove(Collection<CheckFinding> findings) throws IOException {
         replace(findings, List.of());
     }
 
@@ -111,7 +95,7 @@ public final class MuteBook {
                 : Phrase.of("health.mutes.failed", file.path().toString(), ErrorTexts.of(failure));
     }
 
-    private void replace(Collection<CheckFinding> findings, List<Mute> added) throws IOException {
+    private void replace(Collection<Finding> findings, List<Mute> added) throws IOException {
         var keys = findings.stream().map(Mute.Key::of).collect(Collectors.toSet());
         file.change(mutes ->
                 Stream.concat(
@@ -123,14 +107,14 @@ public final class MuteBook {
     /// Returns the mutes that have expired, or whose finding has got worse or disappeared. A report
     /// that is older than a mute does not end it, and neither does a finding's absence from an
     /// incomplete check.
-    private static Set<Mute> ended(List<Mute> mutes, Assessment report) {
+    private static Set<Mute> ended(List<Mute> mutes, HealthReport report) {
         var now = report.checkedAt();
-        var found = new HashMap<Mute.Key, CheckFinding>();
+        var found = new HashMap<Mute.Key, Finding>();
         report.findings().forEach(one -> found.put(Mute.Key.of(one), one));
         var complete =
                 report.checks().stream()
                         .filter(report::isComplete)
-                        .map(CheckId::name)
+                        .map(CheckCode::name)
                         .collect(Collectors.toSet());
         return mutes.stream()
                 .filter(mute -> !now.isBefore(mute.since()))
@@ -143,20 +127,20 @@ public final class MuteBook {
                 .collect(Collectors.toSet());
     }
 
-    private static Assessment apply(List<Mute> mutes, Assessment report) {
+    private static HealthReport apply(List<Mute> mutes, HealthReport report) {
         var byKey = new HashMap<Mute.Key, Mute>();
         mutes.forEach(mute -> byKey.put(mute.key(), mute));
-        var shown = new ArrayList<CheckFinding>();
-        var muted = new ArrayList<Assessment.Muted>();
+        var shown = new ArrayList<Finding>();
+        var muted = new ArrayList<HealthReport.Muted>();
         for (var finding : report.findings()) {
             var mute = byKey.get(Mute.Key.of(finding));
             if (mute != null && mute.covers(finding, report.checkedAt())) {
-                muted.add(new Assessment.Muted(finding, mute.until()));
+                muted.add(new HealthReport.Muted(finding, mute.until()));
             } else {
                 shown.add(finding);
             }
         }
-        return new Assessment(
+        return new HealthReport(
                 report.checkedAt(),
                 shown,
                 report.unchecked(),

@@ -9,6 +9,7 @@ import java.time.Clock;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
@@ -22,12 +23,20 @@ import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The JSON format of a saved run: `{"version": 2, "run": …}`, with the components of [RunState].
 /// Texts are stored in every language, since a phrase may be a function. Version 1 lacks `noout`.
 final class RunFile {
     private static final int VERSION = 2;
+
+    /// Matches the key of a health error that releases up to 0.6.0 stored under the code of an
+    /// older check, as `error OLDER CODE:SUBJECT`.
+    private static final Pattern NESTED_ERROR =
+            Pattern.compile(
+                    "^error (?:CEPH_HEALTH|BACKUP_PINS|AUTOSTART_FAILED|WOULD_STOP) (CEPH_HOSTS|OVN_DATABASES"
+                            + "|OVN_GATEWAYS|OTHER_SERVICES|BACKUPS|LEFT_PAUSED|APART):");
 
     private static final JsonMapper JSON =
             JsonMapper.builder()
@@ -58,9 +67,22 @@ final class RunFile {
         if (document.path("version").asInt() == 1) {
             run.putArray("noout");
         }
+        renameHealthErrors(run.path("baseline").path("accepted"));
+        renameHealthErrors(run.path("hold").path("accepts"));
         var state = JSON.treeToValue(run, RunState.class);
         JsonFormat.requireIntact(isConsistent(state));
         return state;
+    }
+
+    private static void renameHealthErrors(JsonNode keys) {
+        if (keys instanceof ArrayNode array) {
+            for (int index = 0; index < array.size(); index++) {
+                if (array.get(index).isString()) {
+                    var key = array.get(index).asString();
+                    array.set(index, NESTED_ERROR.matcher(key).replaceFirst("error $1 "));
+                }
+            }
+        }
     }
 
     private static boolean isConsistent(RunState run) {

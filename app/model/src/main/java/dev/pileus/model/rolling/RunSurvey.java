@@ -100,8 +100,7 @@ record RunSurvey(
         var others = new TreeMap<>(errors);
         UplinkGateways.of(image, Map.of()).stream()
                 .filter(one -> !Collections.disjoint(turn, one.all()))
-                .forEach(one ->
-                        others.remove(key(CheckCode.CEPH_HEALTH, "OVN_GATEWAYS:" + one.uplink())));
+                .forEach(one -> others.remove(key(CheckCode.OVN_GATEWAYS, one.uplink())));
         return others;
     }
 

@@ -21,10 +21,9 @@ import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.fleet.ClusterSummary.Condition;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
-import dev.pileus.model.health.Assessment;
 import dev.pileus.model.health.CheckCode;
-import dev.pileus.model.health.CheckFinding;
-import dev.pileus.model.health.CheckId;
+import dev.pileus.model.health.Finding;
+import dev.pileus.model.health.HealthReport;
 import dev.pileus.model.health.Remedy;
 import dev.pileus.model.health.Severity;
 import dev.pileus.model.text.Language;
@@ -44,9 +43,9 @@ import tools.jackson.databind.node.ObjectNode;
 class FleetBoardTest {
     private static final Messages ENGLISH =
             new Messages(Language.ENGLISH, Clock.fixed(Instant.EPOCH, ZoneOffset.UTC));
-    private static final CheckId CODE = CheckId.of(CheckCode.POOL_FULL);
-    private static final List<Assessment.Skipped> GAP =
-            List.of(new Assessment.Skipped(CODE, Phrase.verbatim("m2 is silent.")));
+    private static final CheckCode CODE = CheckCode.POOL_FULL;
+    private static final List<HealthReport.Skipped> GAP =
+            List.of(new HealthReport.Skipped(CODE, Phrase.verbatim("m2 is silent.")));
 
     private final FleetEntry.Usable tokyo = entry("tokyo");
     private final FleetEntry.Usable osaka = entry("osaka");
@@ -203,19 +202,20 @@ class FleetBoardTest {
     private ClusterSummary checked(
             FleetEntry entry,
             String identity,
-            List<Assessment.Skipped> gaps,
+            List<HealthReport.Skipped> gaps,
             Severity... severities) {
         var findings = Stream.of(severities).map(FleetBoardTest::finding).toList();
         return ClusterSummary.of(
                 entry,
                 now,
-                new Assessment(now, findings, gaps, List.of(), List.of(), List.of(), List.of()),
+                new HealthReport(
+                        now, findings, gaps, List.of(), List.of(), List.of(), List.of(), List.of()),
                 FleetFacts.remembered("", identity, ""));
     }
 
-    private static CheckFinding finding(Severity severity) {
+    private static Finding finding(Severity severity) {
         var text = Phrase.verbatim(severity.word());
-        return new CheckFinding(
+        return new Finding(
                 CODE,
                 severity,
                 "",

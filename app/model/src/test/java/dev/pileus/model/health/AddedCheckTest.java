@@ -10,14 +10,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A check that has no [CheckCode] of its own.
+/// A check that releases up to 0.6.0 also listed under the code of an older one.
 class AddedCheckTest {
-    private static final CheckId OLD = CheckId.of(CheckCode.POOL_FULL);
-    private static final CheckId ADDED = new CheckId("POOL_SLOW", CheckCode.POOL_FULL);
+    private static final CheckCode OLD = CheckCode.CEPH_HEALTH;
+    private static final CheckCode ADDED = CheckCode.OVN_GATEWAYS;
     private static final Phrase TEXT = Phrase.verbatim("Slow.");
-    private static final List<CheckFinding> FOUND =
+    private static final List<Finding> FOUND =
             List.of(
-                    new CheckFinding(
+                    new Finding(
                             ADDED,
                             Severity.ERROR,
                             "data",
@@ -26,44 +26,46 @@ class AddedCheckTest {
                             TEXT,
                             Remedy.open(TEXT, Remedy.Page.MAP)));
 
-    private static Assessment assessment(
-            List<CheckFinding> findings, List<Assessment.Skipped> unchecked, CheckId... passed) {
-        return new Assessment(
-                NOW, findings, unchecked, List.of(passed), List.of(), List.of(), List.of());
+    private static HealthReport report(
+            List<Finding> findings, List<HealthReport.Skipped> unchecked, CheckCode... passed) {
+        return new HealthReport(
+                NOW,
+                findings,
+                unchecked,
+                List.of(passed),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of());
     }
 
     @Test
-    void itsFindingFailsTheReleasedReport() {
-        var report = ReleasedReports.report(assessment(FOUND, List.of(), OLD));
+    void itsFindingFailsTheReport() {
+        var report = report(FOUND, List.of(), OLD);
 
         assertThat(report.verdict()).isEqualTo(HealthReport.Verdict.ERRORS);
-        assertThat(report.passed()).isEmpty();
-        assertThat(report.findings())
-                .extracting(Finding::subject)
-                .containsExactly("POOL_SLOW:data");
+        assertThat(report.findings()).extracting(Finding::subject).containsExactly("data");
     }
 
     @Test
-    void itsGapLeavesTheReleasedReportUnchecked() {
-        var report =
-                ReleasedReports.report(
-                        assessment(List.of(), List.of(new Assessment.Skipped(ADDED, TEXT)), OLD));
+    void itsGapLeavesTheReportUnchecked() {
+        var report = report(List.of(), List.of(new HealthReport.Skipped(ADDED, TEXT)), OLD);
 
         assertThat(report.verdict()).isEqualTo(HealthReport.Verdict.UNCHECKED);
-        assertThat(report.passed()).isEmpty();
+        assertThat(report.isComplete(OLD)).isTrue();
     }
 
     @Test
     void isMutedUnderItsOwnCodeUntilItPasses(@TempDir Path directory) throws IOException {
         var file = directory.resolve("mutes.json");
         var book = new MuteBook(file);
-        var failing = assessment(FOUND, List.of(), OLD);
-        book.add(FOUND, NOW, NOW.plusSeconds(60));
-        book.apply(ReleasedReports.report(failing));
+        var failing = report(FOUND, List.of(), OLD);
+        book.mute(FOUND, NOW, NOW.plusSeconds(60));
+        book.apply(failing);
 
-        assertThat(file).content().contains("\"POOL_SLOW\"");
-        assertThat(book.applyTo(failing).muted()).hasSize(1);
-        book.applyTo(assessment(List.of(), List.of(), OLD, ADDED));
-        assertThat(book.applyTo(failing).muted()).isEmpty();
+        assertThat(file).content().contains("\"OVN_GATEWAYS\"");
+        assertThat(book.apply(failing).muted()).hasSize(1);
+        book.apply(report(List.of(), List.of(), OLD, ADDED));
+        assertThat(book.apply(failing).muted()).isEmpty();
     }
 }

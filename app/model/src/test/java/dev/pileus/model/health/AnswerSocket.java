@@ -52,14 +52,14 @@ final class AnswerSocket implements AutoCloseable {
     /// Runs the health checks through the REST client, as `pileus check` does.
     ///
     /// @param answers by path and query
-    static Assessment assess(Function<String, Answer> answers, InstantSource time)
+    static HealthReport assess(Function<String, Answer> answers, InstantSource time)
             throws IOException, InterruptedException {
         try (var socket = new AnswerSocket(answers);
                 var api = ServerClient.open(ClientSettings.unix(socket.path))) {
             socket.listener.bind(UnixDomainSocketAddress.of(socket.path));
             socket.threads.execute(() -> socket.accept(time));
             var image = FreshImage.read(api, HealthChecks.PARTS, HealthChecks.MEMBER_TIMEOUT, time);
-            return HealthChecks.assess(api, image, new CephSurvey.Unasked(), time);
+            return HealthChecks.check(api, image, new CephSurvey.Unasked(), time);
         }
     }
 

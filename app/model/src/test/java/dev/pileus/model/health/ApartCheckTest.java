@@ -59,7 +59,7 @@ class ApartCheckTest {
     }
 
     private String message() {
-        return cluster.assessment(HealthScene.NOW).findings().stream()
+        return cluster.report(HealthScene.NOW).findings().stream()
                 .filter(one -> one.code().name().equals(CODE))
                 .map(one -> HealthScene.said(one.message()))
                 .findFirst()

@@ -70,7 +70,7 @@ class CephHealthCheckTest {
                                 new MuteBook(folder.resolve("mutes.json")),
                                 InstantSource.fixed(NOW),
                                 state -> {
-                                    if (state instanceof HealthWatch.State.Checked checked) {
+                                    if (state instanceof HealthState.Checked checked) {
                                         found.addAll(checked.report().findings());
                                     }
                                 })) {

@@ -69,11 +69,11 @@ record FaultRecording(Instant takenAt, Map<String, Answer> answers) {
         }
     }
 
-    Assessment replay() throws IOException, InterruptedException {
+    HealthReport replay() throws IOException, InterruptedException {
         return replay(takenAt);
     }
 
-    Assessment replay(Instant now) throws IOException, InterruptedException {
+    HealthReport replay(Instant now) throws IOException, InterruptedException {
         var extensions = Files.readString(FOLDER.resolve("api-extensions.json"));
         return AnswerSocket.assess(
                 target -> {

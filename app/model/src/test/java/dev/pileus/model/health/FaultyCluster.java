@@ -77,7 +77,7 @@ record FaultyCluster(IncusCluster daemons) implements AutoCloseable {
         }
     }
 
-    private Assessment assess(Map<String, AnswerSocket.Answer> answers)
+    private HealthReport assess(Map<String, AnswerSocket.Answer> answers)
             throws IOException, InterruptedException {
         answers.clear();
         return AnswerSocket.assess(

@@ -74,7 +74,7 @@ class FindingsAsObstaclesTest {
         assertThat(decided)
                 .as("Decide which steps the server refuses, and make them obstacles")
                 .containsExactlyInAnyOrderElementsOf(
-                        HealthChecks.ids().stream().map(CheckId::name).toList());
+                        Stream.of(CheckCode.values()).map(CheckCode::name).toList());
     }
 
     @Test
@@ -212,7 +212,7 @@ class FindingsAsObstaclesTest {
 
     private String finding(String code) {
         return HealthScene.outcome(
-                HealthChecks.assess(image(), HealthSurvey.NONE, HealthScene.NOW), code);
+                HealthChecks.evaluate(image(), HealthSurvey.NONE, HealthScene.NOW), code);
     }
 
     private String obstacles(PlanRequest request) {

@@ -38,6 +38,7 @@ class HealthChecksIT {
         return HealthChecks.check(
                 api,
                 FreshImage.read(api, HealthChecks.PARTS, HealthChecks.MEMBER_TIMEOUT, TIME),
+                new CephSurvey.Unasked(),
                 TIME);
     }
 

@@ -67,10 +67,10 @@ enum HealthFault {
         return findings.lines().sorted().toList();
     }
 
-    /// Lists an assessment's findings likewise. Leaves out the default pool, since the disk of the
+    /// Lists a report's findings likewise. Leaves out the default pool, since the disk of the
     /// machine that holds it may be full.
-    static List<String> findings(Assessment assessment) {
-        return assessment.findings().stream()
+    static List<String> findings(HealthReport report) {
+        return report.findings().stream()
                 .map(one -> one.code() + " " + one.severity().word() + " " + one.subject())
                 .map(line -> line.replaceAll("@\\p{XDigit}{12}", ""))
                 .filter(line -> !line.matches("POOL_FULL .* default@.*"))

@@ -24,7 +24,7 @@ class HealthReportTest {
         var report = cluster.with(scene -> scene.running("m1", "web")).report();
 
         assertThat(report.verdict()).isEqualTo(HealthReport.Verdict.FINE);
-        assertThat(said(report.tally())).isEqualTo("22 checks passed · 4 do not apply");
+        assertThat(said(report.tally())).isEqualTo("24 checks passed · 9 do not apply");
     }
 
     @Test
@@ -41,7 +41,8 @@ class HealthReportTest {
                         CheckCode.HALF_CREATED,
                         CheckCode.AUTOSTART_FAILED,
                         CheckCode.PRIVILEGED,
-                        CheckCode.METRICS_OPEN);
+                        CheckCode.METRICS_OPEN,
+                        CheckCode.LEFT_PAUSED);
     }
 
     @Test
@@ -54,9 +55,9 @@ class HealthReportTest {
                         HealthChecks.evaluate(
                                 ClusterImage.nothing(), HealthSurvey.NONE, HealthScene.NOW))) {
             assertThat(report.verdict()).isEqualTo(HealthReport.Verdict.UNCHECKED);
-            assertThat(report.unchecked()).hasSize(26);
+            assertThat(report.unchecked()).hasSize(33);
             assertThat(said(report.headline()))
-                    .isEqualTo("Health is not fully known: 26 checks could not run.");
+                    .isEqualTo("Health is not fully known: 33 checks could not run.");
         }
     }
 
@@ -112,10 +113,10 @@ class HealthReportTest {
     }
 
     private String privilegedEvidence() {
-        var assessment = cluster.assessment(HealthScene.NOW);
-        return assessment.groups().stream()
-                .filter(group -> group.first().code().is(CheckCode.PRIVILEGED))
-                .map(group -> said(GroupEvidence.of(group, assessment)))
+        var report = cluster.report(HealthScene.NOW);
+        return report.groups().stream()
+                .filter(group -> group.first().code() == CheckCode.PRIVILEGED)
+                .map(group -> said(GroupEvidence.of(group, report)))
                 .findFirst()
                 .orElseThrow();
     }
@@ -144,8 +145,9 @@ class HealthReportTest {
                         .toList();
 
         assertThat(rows.stream().map(row -> row.getFirst().replace("`", "")))
-                .containsExactlyElementsOf(HealthChecks.ids().stream().map(CheckId::name).toList());
+                .containsExactlyElementsOf(
+                        Stream.of(CheckCode.values()).map(CheckCode::name).toList());
         assertThat(rows).allSatisfy(row -> assertThat(row).hasSize(6).noneMatch(String::isBlank));
-        HealthChecks.ids().stream().map(CheckId::title).forEach(HealthScene::said);
+        Stream.of(CheckCode.values()).map(CheckCode::title).forEach(HealthScene::said);
     }
 }

@@ -184,17 +184,13 @@ final class HealthScene {
     }
 
     HealthReport report(Instant at) {
-        return ReleasedReports.report(assessment(at));
-    }
-
-    Assessment assessment(Instant at) {
         var image = image();
         var counts = new HashMap<InstanceKey, Integer>();
         if (readsBackups) {
             image.instances().forEach(one -> counts.put(InstanceKey.of(one), 0));
             counts.putAll(backups);
         }
-        return HealthChecks.assess(image, new HealthSurvey(facts, counts, ceph.apply(image)), at);
+        return HealthChecks.evaluate(image, new HealthSurvey(facts, counts, ceph.apply(image)), at);
     }
 
     /// Returns what a check says, such as `error m2, unchecked`, after checking that its texts
@@ -204,10 +200,10 @@ final class HealthScene {
     }
 
     String outcome(String code) {
-        return outcome(assessment(NOW), code);
+        return outcome(report(NOW), code);
     }
 
-    static String outcome(Assessment report, String code) {
+    static String outcome(HealthReport report, String code) {
         var words = new ArrayList<String>();
         report.findings().stream()
                 .filter(one -> one.code().name().equals(code))

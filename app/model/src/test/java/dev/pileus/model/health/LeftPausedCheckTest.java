@@ -30,7 +30,7 @@ class LeftPausedCheckTest {
         marked("db", StatusCode.STOPPED, mark("db", true, PAST));
         assertThat(cluster.outcome(CODE)).contains("error web", "error db");
         var resume = InstanceRequest.ChangePower.of(Power.UNFREEZE, List.of(web.instance()), false);
-        assertThat(cluster.assessment(NOW).findings())
+        assertThat(cluster.report(NOW).findings())
                 .extracting(one -> one.remedy().step())
                 .contains(new Remedy.Step.Propose(resume));
         cluster.scene.unread(Part.INSTANCES, "timeout");
@@ -81,7 +81,7 @@ class LeftPausedCheckTest {
                                 Power.START, List.of(web.instance()), false));
 
         assertThat(cluster.outcome(CODE)).isEqualTo("error web");
-        assertThat(cluster.assessment(NOW).findings())
+        assertThat(cluster.report(NOW).findings())
                 .filteredOn(finding -> finding.remedy().step().equals(start))
                 .hasSize(offered ? 1 : 0);
     }

@@ -16,15 +16,15 @@ class RecordedFaultsTest {
     @ParameterizedTest
     @EnumSource
     void findsExactlyWhatWasProvoked(HealthFault fault) throws Exception {
-        var assessment = FaultRecording.of(fault).replay();
+        var report = FaultRecording.of(fault).replay();
 
-        assertThat(HealthFault.findings(assessment)).isEqualTo(fault.findings());
-        assessment.findings().forEach(one -> said(one.message()));
+        assertThat(HealthFault.findings(report)).isEqualTo(fault.findings());
+        report.findings().forEach(one -> said(one.message()));
     }
 
-    /// `CEPH_HEALTH` reads a service of Pileus, not Incus.
+    /// The exceptions read services of the hosts, the console's files or its own keys, not Incus.
     @Test
-    void everyReleasedCheckHasARecordedFault() {
+    void everyCheckOfIncusHasARecordedFault() {
         var provoked =
                 Stream.of(HealthFault.values())
                         .flatMap(fault -> fault.findings().stream())
@@ -33,7 +33,15 @@ class RecordedFaultsTest {
 
         assertThat(CheckCode.values())
                 .filteredOn(code -> !provoked.contains(code.name()))
-                .containsExactly(CheckCode.CEPH_HEALTH);
+                .containsExactly(
+                        CheckCode.CEPH_HEALTH,
+                        CheckCode.CEPH_HOSTS,
+                        CheckCode.OVN_DATABASES,
+                        CheckCode.OVN_GATEWAYS,
+                        CheckCode.OTHER_SERVICES,
+                        CheckCode.BACKUPS,
+                        CheckCode.LEFT_PAUSED,
+                        CheckCode.APART);
     }
 
     @Test
@@ -43,9 +51,9 @@ class RecordedFaultsTest {
 
     @Test
     void anObjectPoolWithoutUsageLeavesNoGap() throws Exception {
-        var assessment = FaultRecording.of(HealthFault.CEPH_POOLS).replay();
+        var report = FaultRecording.of(HealthFault.CEPH_POOLS).replay();
 
-        assertThat(assessment.isComplete(CheckId.of(CheckCode.POOL_FULL))).isTrue();
+        assertThat(report.isComplete(CheckCode.POOL_FULL)).isTrue();
     }
 
     @Test

@@ -51,7 +51,9 @@ class UnavailableNetworkIT {
 
             var time = InstantSource.system();
             var image = FreshImage.read(api, HealthChecks.PARTS, PATIENCE, time);
-            assertThat(HealthChecks.check(api, image, time).findings(Severity.ERROR))
+            assertThat(
+                            HealthChecks.check(api, image, new CephSurvey.Unasked(), time)
+                                    .findings(Severity.ERROR))
                     .filteredOn(one -> one.code() == CheckCode.HALF_CREATED)
                     .singleElement()
                     .satisfies(one -> {
@@ -60,15 +62,17 @@ class UnavailableNetworkIT {
                     });
 
             var watched = new CopyOnWriteArrayList<String>();
-            Consumer<HealthWatch.State> listener =
+            Consumer<HealthState> listener =
                     state -> {
-                        if (state instanceof HealthWatch.State.Checked(var report, _, _)) {
+                        if (state instanceof HealthState.Checked(var report, _, _)) {
                             report.findings()
                                     .forEach(one -> watched.add(HealthScene.said(one.headline())));
                         }
                     };
             var mutes = new MuteBook(folder.resolve("mutes.json"));
-            try (var _ = HealthWatch.start(api, image, mutes, time, listener)) {
+            try (var _ =
+                    HealthWatch.start(
+                            api, _ -> new CephSurvey.Unasked(), image, mutes, time, listener)) {
                 await().atMost(PATIENCE)
                         .until(() -> watched.contains("Network lan is unavailable"));
             }

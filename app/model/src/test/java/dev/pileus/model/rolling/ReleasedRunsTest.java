@@ -9,6 +9,7 @@ import dev.pileus.model.rolling.RollingRequest.Job;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,5 +59,44 @@ class ReleasedRunsTest {
         assertThat(RunAccess.read(FOLDER.resolve(ReleasedRuns.fileName(Job.UPDATE_AND_REBOOT))))
                 .contains(expected);
         assertThat(RunAccess.read(store.file())).contains(expected);
+    }
+
+    @Test
+    void keepsAnAcceptedErrorOfAnAddedCheck() throws IOException {
+        var cluster = withOneGateway();
+        var console = open(cluster, "gateway-accepted.json");
+
+        assertThat(cluster.errors).containsOnlyKeys("error OVN_GATEWAYS ");
+        assertThat(console.run().baseline().accepted()).containsAll(cluster.errors.keySet());
+    }
+
+    @Test
+    void acceptsTheErrorOfAnAddedCheckForWhichARunHasPaused() throws IOException {
+        var cluster = withOneGateway();
+        var console = open(cluster, "gateway-asked.json");
+
+        assertThat(console.paused().accepts()).isEqualTo(cluster.errors.keySet());
+        console.answer(Choice.APPROVE);
+        assertThat(console.run().baseline().accepted()).containsAll(cluster.errors.keySet());
+    }
+
+    /// Returns a cluster whose only OVN gateway is m4.
+    private static FakeCluster withOneGateway() {
+        var cluster = new FakeCluster(5);
+        cluster.extras =
+                scene -> scene.network("n", "ovn").member("m4", "roles", List.of("ovn-chassis"));
+        return cluster;
+    }
+
+    /// Opens a run that 0.6.0 has saved after it had evacuated the gateway.
+    private static FakeConsole open(FakeCluster cluster, String file) throws IOException {
+        var console =
+                new FakeConsole(cluster, FakeConsole.request(Job.REBOOT, List.of("m4", "m5")));
+        console.answer(Choice.APPROVE);
+        console.until(_ -> !cluster.done(MemberRun.Step.EVACUATE).isEmpty());
+        cluster.errors.putAll(RunSurvey.of(cluster.survey().image()).errors());
+        cluster.errors.keySet().removeIf(key -> !key.contains("OVN"));
+        console.open(Files.readString(Path.of("src/test/resources/released/3ba9aa05/runs", file)));
+        return console;
     }
 }

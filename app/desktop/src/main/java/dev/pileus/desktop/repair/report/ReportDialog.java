@@ -10,7 +10,7 @@ import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.Entity;
-import dev.pileus.model.health.Assessment;
+import dev.pileus.model.health.HealthReport;
 import dev.pileus.model.repair.diagnosis.DiagnosisService;
 import dev.pileus.model.repair.report.SupportReport;
 import dev.pileus.model.text.Messages;
@@ -32,10 +32,10 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 /// @param chooser asks for the file; empty if the user cancels
 public record ReportDialog(
         ClusterContext context,
-        Supplier<Optional<Assessment>> health,
+        Supplier<Optional<HealthReport>> health,
         Function<Messages, Optional<Path>> chooser)
         implements Content {
-    public static void offer(ClusterContext context, Supplier<Optional<Assessment>> health) {
+    public static void offer(ClusterContext context, Supplier<Optional<HealthReport>> health) {
         var dialog = new ReportDialog(context, health, ReportDialog::askForFile);
         context.offer(
                 Action.of(
@@ -73,7 +73,7 @@ public record ReportDialog(
         return card.frame(context.shell(), "report.title", Phrase.of("report.note"), save);
     }
 
-    private String collect(Messages messages, Server server, Optional<Assessment> findings)
+    private String collect(Messages messages, Server server, Optional<HealthReport> findings)
             throws InterruptedException {
         var report = new SupportReport(messages);
         try {

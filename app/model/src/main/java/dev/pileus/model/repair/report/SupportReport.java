@@ -5,7 +5,7 @@ import dev.pileus.base.DurableFiles;
 import dev.pileus.base.TerminalText;
 import dev.pileus.model.archives.ArchiveTransfer;
 import dev.pileus.model.change.StepPlan;
-import dev.pileus.model.health.Assessment;
+import dev.pileus.model.health.HealthReport;
 import dev.pileus.model.repair.diagnosis.ClusterDiagnosis;
 import dev.pileus.model.repair.diagnosis.MemberDiagnosis;
 import dev.pileus.model.text.LogFilter;
@@ -145,7 +145,7 @@ public final class SupportReport {
         }
     }
 
-    public SupportReport health(Assessment health) {
+    public SupportReport health(HealthReport health) {
         heading(Phrase.of("report.health", health.checkedAt()));
         quote(health.headline());
         quote(health.tally());

@@ -23,7 +23,8 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
-import dev.pileus.model.health.CheckFinding;
+import dev.pileus.model.health.CheckCode;
+import dev.pileus.model.health.Finding;
 import dev.pileus.model.health.HealthChecks;
 import dev.pileus.model.health.HealthReport;
 import dev.pileus.model.health.HealthSurvey;
@@ -150,7 +151,7 @@ class BackupJournalTest {
     private List<String> findingsWith(Map<String, Boolean> enabled) {
         var image =
                 Observations.add(Scene.of(Software.INCUS_NEWEST, "m1").image(), journal.status());
-        return HealthChecks.assess(
+        return HealthChecks.evaluate(
                         Observations.add(image, new ScheduleStates(enabled)),
                         HealthSurvey.NONE,
                         NOW)
@@ -387,13 +388,13 @@ class BackupJournalTest {
     @Test
     void anUnreadableClusterStaysUnknownThoughItsBackupIsOverdue() {
         var report =
-                HealthChecks.assess(
+                HealthChecks.evaluate(
                         Observations.add(ClusterImage.nothing(), journal.status()),
                         HealthSurvey.NONE,
                         NOW);
 
         assertThat(report.verdict()).isEqualTo(HealthReport.Verdict.UNCHECKED);
-        assertThat(report.unchecked()).hasSameSizeAs(HealthChecks.ids());
+        assertThat(report.unchecked()).hasSameSizeAs(CheckCode.values());
     }
 
     @Test
@@ -497,7 +498,7 @@ class BackupJournalTest {
     }
 
     private List<String> findings() {
-        return HealthChecks.assess(
+        return HealthChecks.evaluate(
                         Observations.add(
                                 Scene.of(Software.INCUS_NEWEST, "m1").image(), journal.status()),
                         HealthSurvey.NONE,
@@ -505,7 +506,7 @@ class BackupJournalTest {
                 .findings()
                 .stream()
                 .filter(one -> one.code().name().equals("BACKUPS"))
-                .map(CheckFinding::subject)
+                .map(Finding::subject)
                 .toList();
     }
 

@@ -202,7 +202,7 @@ class HostServicesTest {
     }
 
     private static List<String> unchecked(ClusterImage image) {
-        return HealthChecks.assess(image, HealthSurvey.NONE, Instant.EPOCH).unchecked().stream()
+        return HealthChecks.evaluate(image, HealthSurvey.NONE, Instant.EPOCH).unchecked().stream()
                 .map(one -> one.code().name())
                 .toList();
     }

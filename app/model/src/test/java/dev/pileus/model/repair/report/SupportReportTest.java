@@ -5,10 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.client.ThisProgram;
 import dev.pileus.model.change.StepPlan;
-import dev.pileus.model.health.Assessment;
 import dev.pileus.model.health.CheckCode;
-import dev.pileus.model.health.CheckFinding;
-import dev.pileus.model.health.CheckId;
+import dev.pileus.model.health.Finding;
+import dev.pileus.model.health.HealthReport;
 import dev.pileus.model.health.Remedy;
 import dev.pileus.model.health.Severity;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
@@ -155,18 +154,25 @@ class SupportReportTest {
                         + log.replaceAll("(?m)^", "pileus:file "));
     }
 
-    private static Assessment health(String evidence) {
+    private static HealthReport health(String evidence) {
         var headline = Phrase.verbatim("A pool is full");
         var finding =
-                new CheckFinding(
-                        CheckId.of(CheckCode.POOL_FULL),
+                new Finding(
+                        CheckCode.POOL_FULL,
                         Severity.ERROR,
                         "default",
                         1,
                         headline,
                         Phrase.verbatim(evidence),
                         new Remedy(headline, headline, new Remedy.Step.Open(Remedy.Page.MAP)));
-        return new Assessment(
-                NOW, List.of(finding), List.of(), List.of(), List.of(), List.of(), List.of());
+        return new HealthReport(
+                NOW,
+                List.of(finding),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of());
     }
 }
