@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.definitions.DefinitionChange;
 import dev.pileus.model.definitions.DefinitionRequest;
-import dev.pileus.model.request.DefinitionChange;
 import dev.pileus.model.text.Language;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;

@@ -8,7 +8,7 @@ import dev.pileus.desktop.wizards.Note;
 import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
-import dev.pileus.model.request.DefinitionChange;
+import dev.pileus.model.definitions.DefinitionChange;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.LinkedHashMap;

@@ -9,7 +9,10 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.Reads;
 import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.definitions.PoolSources;
 import dev.pileus.model.hosts.HostReply;
+import dev.pileus.model.hosts.HostShell;
+import dev.pileus.model.hosts.HostView;
 import dev.pileus.model.join.check.AddressChecks;
 import dev.pileus.model.join.check.IdentityChecks;
 import dev.pileus.model.join.check.InterfaceChecks;
@@ -19,8 +22,6 @@ import dev.pileus.model.join.check.KeyChoice;
 import dev.pileus.model.join.check.PoolChecks;
 import dev.pileus.model.join.check.PoolSetup;
 import dev.pileus.model.join.data.MemberRecords;
-import dev.pileus.model.join.server.HostShell;
-import dev.pileus.model.join.server.HostView;
 import dev.pileus.model.join.server.OwnKeys;
 import dev.pileus.model.join.server.OwnKeys.Owner;
 import dev.pileus.model.join.server.RecoveryScan;
@@ -77,7 +78,7 @@ public record ServerReview(
             for (var pool : OwnKeys.pools(cluster)) {
                 paths.addAll(PoolSetup.paths(pool, given.effective().of(Owner.POOL, pool.name())));
             }
-            var shell = HostShell.ofServer(sources, opened, target.name());
+            var shell = HostShell.ofServer(sources.hostSettings(), opened, target.name());
             var host = shell.view(AddressChecks.peers(cluster), paths);
             var keys =
                     host.directory()
@@ -121,7 +122,7 @@ public record ServerReview(
                 return RecoveryScan.of(server, List.of(pool));
             } finally {
                 if (!pool.equals(RecoveryScan.known(pool.name()))) {
-                    shell.removeScanFolder(before, PoolSetup.folder(pool.name()));
+                    shell.removeScanFolder(before, PoolSources.folder(pool.name()));
                 }
             }
         }
@@ -174,7 +175,9 @@ public record ServerReview(
             if (own.isObstacle()) {
                 return List.of(own, checks.outbound());
             }
-            var member = HostShell.ofMember(sources, cluster, contact());
+            var member =
+                    HostShell.ofMember(
+                            sources.connection(), sources.hostSettings(), cluster, contact());
             return List.of(
                     own,
                     checks.outbound(),

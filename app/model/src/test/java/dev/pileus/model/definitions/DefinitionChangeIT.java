@@ -10,7 +10,6 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Peers;
 import dev.pileus.model.definitions.DefinitionRequest.Kind;
-import dev.pileus.model.request.DefinitionChange;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealPileus;

@@ -11,7 +11,6 @@ import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.SampleImages;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
-import dev.pileus.model.request.DefinitionChange;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.model.change.LiveRequests;
 import dev.pileus.model.cluster.Peers;
 import dev.pileus.model.definitions.DefinitionRequest.Kind;
-import dev.pileus.model.request.DefinitionChange;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealCluster;

@@ -8,7 +8,7 @@ import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.Peers;
-import dev.pileus.model.request.DefinitionChange;
+import dev.pileus.model.definitions.DefinitionChange;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;

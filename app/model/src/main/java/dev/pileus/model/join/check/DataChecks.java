@@ -6,6 +6,7 @@ import dev.pileus.api.MemberStatus;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.server.Capabilities;
+import dev.pileus.model.definitions.PoolSources;
 import dev.pileus.model.join.check.JoinCheck.Topic;
 import dev.pileus.model.join.data.DataItem;
 import dev.pileus.model.join.data.DataReturn;
@@ -141,7 +142,7 @@ public record DataChecks(
 
     private Optional<JoinCheck> pool(PoolSetup setup, List<DataItem> onDisks) {
         var name = setup.pool().name();
-        var source = PoolSetup.source(setup.keys());
+        var source = PoolSources.source(setup.keys());
         boolean wasSearched =
                 setup.way() != PoolSetup.Way.SHARED
                         && !setup.check().isObstacle()

@@ -1,5 +1,6 @@
 package dev.pileus.model.join.check;
 
+import dev.pileus.model.definitions.DiskCheck;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -69,6 +70,17 @@ public record JoinCheck(Level level, Topic topic, Phrase finding, Phrase advice)
 
         JoinCheck unchecked(String key, Object... arguments) {
             return result(Level.UNCHECKED, key, arguments);
+        }
+
+        JoinCheck ofDisk(DiskCheck.Finding finding) {
+            var level =
+                    switch (finding.level()) {
+                        case OBSTACLE -> Level.OBSTACLE;
+                        case WARNING -> Level.WARNING;
+                        case UNCHECKED -> Level.UNCHECKED;
+                    };
+            return new JoinCheck(
+                    level, this, finding.remark().headline(), finding.remark().detail());
         }
 
         private JoinCheck result(Level level, String key, Object[] arguments) {

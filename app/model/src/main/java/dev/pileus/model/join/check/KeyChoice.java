@@ -2,6 +2,7 @@ package dev.pileus.model.join.check;
 
 import dev.pileus.api.Flags;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.definitions.PoolSources;
 import dev.pileus.model.join.check.JoinCheck.Topic;
 import dev.pileus.model.join.server.OwnKeys;
 import dev.pileus.model.join.server.OwnKeys.Owner;
@@ -25,11 +26,11 @@ public record KeyChoice(OwnKeys chosen, OwnKeys effective) {
             var config = new HashMap<>(defaults.of(Owner.POOL, pool.name()));
             var given = chosen.of(Owner.POOL, pool.name());
             config.remove("source.wipe");
-            if (PoolSetup.source(config).endsWith("/" + PoolSetup.place(pool, ""))) {
+            if (PoolSources.source(config).endsWith("/" + PoolSources.place(pool, ""))) {
                 config.remove(OwnKeys.SOURCE);
             }
             if (given.containsKey(OwnKeys.SOURCE)
-                    && !PoolSetup.source(given).equals(PoolSetup.source(config))) {
+                    && !PoolSources.source(given).equals(PoolSources.source(config))) {
                 config.clear();
             }
             config.putAll(given);
@@ -50,7 +51,7 @@ public record KeyChoice(OwnKeys chosen, OwnKeys effective) {
         for (var pool : OwnKeys.pools(cluster)) {
             values.replace(
                     Owner.POOL.id(pool.name(), OwnKeys.SOURCE),
-                    stateDirectory + "/" + PoolSetup.place(pool, ""),
+                    stateDirectory + "/" + PoolSources.place(pool, ""),
                     "");
         }
         return new KeyChoice(chosen, new OwnKeys(values));

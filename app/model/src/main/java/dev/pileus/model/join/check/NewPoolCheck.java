@@ -1,10 +1,12 @@
 package dev.pileus.model.join.check;
 
 import dev.pileus.api.StoragePool;
+import dev.pileus.model.definitions.DiskCheck;
 import dev.pileus.model.definitions.MemberValue;
+import dev.pileus.model.definitions.PoolSources;
+import dev.pileus.model.hosts.HostView;
+import dev.pileus.model.hosts.HostView.Content;
 import dev.pileus.model.join.check.JoinCheck.Topic;
-import dev.pileus.model.join.server.HostView;
-import dev.pileus.model.join.server.HostView.Content;
 import dev.pileus.model.join.server.ServerSurvey;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +15,7 @@ import java.util.Optional;
 /// that the user has not given up.
 record NewPoolCheck(ServerSurvey server, StoragePool pool, Map<String, String> keys) {
     JoinCheck result() {
-        var source = PoolSetup.source(keys);
+        var source = PoolSources.source(keys);
         if (MemberValue.check(
                         pool.driver(),
                         "size",
@@ -33,7 +35,7 @@ record NewPoolCheck(ServerSurvey server, StoragePool pool, Map<String, String> k
                                 keys)
                         .all();
         if (!disks.isEmpty()) {
-            return JoinCheck.worst(disks);
+            return JoinCheck.worst(disks.stream().map(topic()::ofDisk).toList());
         }
         if (source.isEmpty()) {
             return inStateDirectory();
@@ -54,7 +56,7 @@ record NewPoolCheck(ServerSurvey server, StoragePool pool, Map<String, String> k
     }
 
     private JoinCheck inStateDirectory() {
-        var place = PoolSetup.place(pool, "");
+        var place = PoolSources.place(pool, "");
         var content = server.host().at(place).content();
         return content == Content.UNKNOWN || content.holdsNothing()
                 ? topic().fine()

@@ -5,10 +5,11 @@ import dev.pileus.api.StoragePool.NewStoragePool;
 import dev.pileus.client.ClientException;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.server.Capabilities;
+import dev.pileus.model.definitions.PoolSources;
+import dev.pileus.model.hosts.HostView.Content;
 import dev.pileus.model.join.check.JoinCheck.Topic;
 import dev.pileus.model.join.check.PoolSetup.Way;
 import dev.pileus.model.join.data.MemberRecords;
-import dev.pileus.model.join.server.HostView.Content;
 import dev.pileus.model.join.server.OwnKeys;
 import dev.pileus.model.join.server.OwnKeys.Owner;
 import dev.pileus.model.join.server.RecoveryScan;
@@ -38,7 +39,7 @@ public record PoolChecks(
         var sources = new HashSet<String>();
         for (var pool : OwnKeys.pools(cluster)) {
             var setup = of(pool);
-            var source = PoolSetup.source(setup.keys());
+            var source = PoolSources.source(setup.keys());
             boolean repeated =
                     setup.way() != Way.SHARED && !source.isEmpty() && !sources.add(source);
             setups.add(repeated ? refused(pool, "sourceTwice", source) : setup);
@@ -52,7 +53,7 @@ public record PoolChecks(
             return refused(pool, "driverMissing", pool.driver());
         }
         boolean shared = cluster.capabilities().storage().isShared(pool);
-        if (PoolSetup.wipes(own(pool)) && (shared || former.isPresent())) {
+        if (PoolSources.wipes(own(pool)) && (shared || former.isPresent())) {
             return refused(pool, "noWipe", "");
         }
         var present = server.image().definitions().pool(pool.name());
@@ -75,8 +76,8 @@ public record PoolChecks(
         if (!local.driver().equals(pool.driver())) {
             return refused(pool, "driverDiffers", local.driver());
         }
-        var actual = PoolSetup.source(local.config());
-        var wanted = PoolSetup.source(keys.chosen().of(Owner.POOL, pool.name()));
+        var actual = PoolSources.source(local.config());
+        var wanted = PoolSources.source(keys.chosen().of(Owner.POOL, pool.name()));
         if (!wanted.isEmpty()
                 && !wanted.equals(actual)
                 && !wanted.equals(local.config().get("volatile.initial_source"))) {
@@ -107,20 +108,20 @@ public record PoolChecks(
     /// Looks for a former member's data. Where the console cannot see whether it is there, only a
     /// source that the user has named gives it up.
     private PoolSetup searched(StoragePool pool, MemberRecords records) {
-        var source = PoolSetup.source(own(pool));
+        var source = PoolSources.source(own(pool));
         boolean guarded =
                 expectsData(pool)
                         && !keys.chosen().of(Owner.POOL, pool.name()).containsKey(OwnKeys.SOURCE);
         if (guarded && !records.keysKnown()) {
             return refused(pool, "sourceUnknown", "");
         }
-        var content = server.host().at(PoolSetup.place(pool, source)).content();
+        var content = server.host().at(PoolSources.place(pool, source)).content();
         // A scan sets properties of a dataset, so it must not meet one that never was this pool.
         boolean isOtherName =
-                PoolSetup.place(pool, source).isEmpty()
+                PoolSources.place(pool, source).isEmpty()
                         && records.keysKnown()
                         && !source.equals(
-                                PoolSetup.source(records.keys().of(Owner.POOL, pool.name())));
+                                PoolSources.source(records.keys().of(Owner.POOL, pool.name())));
         if (isOtherName
                 || content.holdsNothing()
                 || (content == Content.FILES && !source.isEmpty())) {
@@ -165,11 +166,11 @@ public record PoolChecks(
         } catch (ClientException failure) {
             return refused(pool, "scanFailed", failure.reason());
         }
-        var source = PoolSetup.source(own);
-        var recorded = PoolSetup.source(records.keys().of(Owner.POOL, pool.name()));
+        var source = PoolSources.source(own);
+        var recorded = PoolSources.source(records.keys().of(Owner.POOL, pool.name()));
         var check =
                 scan.volumes().isEmpty()
-                                && !PoolSetup.source(own(pool)).isEmpty()
+                                && !PoolSources.source(own(pool)).isEmpty()
                                 && !source.equals(recorded)
                         ? topic(pool).warning("adoptedEmpty", pool.name(), source)
                         : topic(pool).fine();
@@ -182,18 +183,18 @@ public record PoolChecks(
     }
 
     private Optional<PoolSetup> leftover(StoragePool pool) {
-        var content = server.host().at(PoolSetup.folder(pool.name())).content();
+        var content = server.host().at(PoolSources.folder(pool.name())).content();
         boolean lacksOldDisk =
                 expectsData(pool)
                         && !cluster.capabilities().storage().isShared(pool)
-                        && !PoolSetup.source(own(pool)).isEmpty();
+                        && !PoolSources.source(own(pool)).isEmpty();
         var key = lacksOldDisk ? "leftoverWithoutData" : "leftoverFolder";
         return server.host()
                 .directory()
                 .filter(_ ->
                         capabilities().storage().refusesLeftoverPoolFolders()
                                 && content != Content.ABSENT)
-                .map(state -> refused(pool, key, state + "/" + PoolSetup.folder(pool.name())));
+                .map(state -> refused(pool, key, state + "/" + PoolSources.folder(pool.name())));
     }
 
     private boolean expectsData(StoragePool pool) {

@@ -4,9 +4,10 @@ import dev.pileus.api.StoragePool;
 import dev.pileus.api.StoragePool.NewStoragePool;
 import dev.pileus.client.ClientException;
 import dev.pileus.model.cluster.server.Capabilities;
-import dev.pileus.model.join.server.HostView;
-import dev.pileus.model.join.server.HostView.Content;
-import dev.pileus.model.join.server.HostView.Signature;
+import dev.pileus.model.definitions.PoolSources;
+import dev.pileus.model.hosts.HostView;
+import dev.pileus.model.hosts.HostView.Content;
+import dev.pileus.model.hosts.HostView.Signature;
 import dev.pileus.model.join.server.OwnKeys;
 import dev.pileus.model.join.server.RecoveryScan;
 import dev.pileus.model.join.server.ServerSurvey;
@@ -31,7 +32,7 @@ record SourceScan(
 
     /// Returns whether the source is a dataset that holds nothing to scan.
     boolean meetsEmptyDataset() {
-        return PoolSetup.place(pool, source()).isEmpty() && dataset() == Content.EMPTY;
+        return PoolSources.place(pool, source()).isEmpty() && dataset() == Content.EMPTY;
     }
 
     /// Returns why the source must not be scanned.
@@ -50,7 +51,7 @@ record SourceScan(
             return Optional.empty();
         }
         boolean onZfs = pool.driver().equals("zfs");
-        var place = onZfs ? name : PoolSetup.place(pool, source());
+        var place = onZfs ? name : PoolSources.place(pool, source());
         if (server.scansOnlyWithConsent()) {
             return Optional.of(topic.obstacle("scanUnseen", pool.name(), place, onZfs ? 1 : 0));
         }
@@ -62,7 +63,7 @@ record SourceScan(
 
     /// Returns whether the host shows a pool, or something that the server fails to mount.
     private boolean isHarmless() {
-        var place = PoolSetup.place(pool, source());
+        var place = PoolSources.place(pool, source());
         var host = server.host();
         boolean isOwnFile = source().isEmpty() && !pool.driver().equals("dir");
         if (isOwnFile || pool.driver().equals("lvm")) {
@@ -115,7 +116,7 @@ record SourceScan(
             server.host()
                     .directory()
                     .ifPresent(state ->
-                            own.put(OwnKeys.SOURCE, state + "/" + PoolSetup.place(pool, "")));
+                            own.put(OwnKeys.SOURCE, state + "/" + PoolSources.place(pool, "")));
         }
         if (pool.driver().matches("zfs|lvm")) {
             own.put(PoolSetup.storageNameKey(pool), PoolSetup.storageName(pool, keys));
@@ -130,7 +131,7 @@ record SourceScan(
     }
 
     private String source() {
-        return PoolSetup.source(keys);
+        return PoolSources.source(keys);
     }
 
     private Capabilities capabilities() {

@@ -14,6 +14,7 @@ import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.cluster.live.FreshImage;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.status.DoubtTexts;
+import dev.pileus.model.hosts.HostView;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.time.InstantSource;

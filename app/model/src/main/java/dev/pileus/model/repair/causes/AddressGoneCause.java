@@ -1,5 +1,6 @@
 package dev.pileus.model.repair.causes;
 
+import dev.pileus.model.hosts.Dial;
 import dev.pileus.model.repair.evidence.ClusterEvidence;
 import dev.pileus.model.repair.evidence.HostState;
 import dev.pileus.model.repair.evidence.MemberReading;
@@ -28,8 +29,7 @@ final class AddressGoneCause implements OutageCause {
         // Behind NAT, a member answers at an address that its host never has.
         boolean refuses =
                 cluster.witnesses().stream()
-                        .anyMatch(other ->
-                                other.dial(member).equals(Optional.of(HostState.Dial.REFUSED)));
+                        .anyMatch(other -> other.dial(member).equals(Optional.of(Dial.REFUSED)));
         if (present.isEmpty()
                 || refuses
                 || member.isUp()

@@ -1,7 +1,7 @@
 package dev.pileus.model.repair.causes;
 
+import dev.pileus.model.hosts.Dial;
 import dev.pileus.model.repair.evidence.ClusterEvidence;
-import dev.pileus.model.repair.evidence.HostState;
 import dev.pileus.model.repair.evidence.MemberReading;
 import dev.pileus.model.repair.evidence.PortReading;
 import dev.pileus.model.text.Phrase;
@@ -22,7 +22,7 @@ final class HostUnreachableCause implements OutageCause {
         boolean silentHere =
                 member.port().state() == PortReading.State.SILENT && cluster.reachesMembers();
         if (member.responds()
-                || !dials.stream().allMatch(HostState.Dial.SILENT::equals)
+                || !dials.stream().allMatch(Dial.SILENT::equals)
                 || (!silentHere && dials.isEmpty())) {
             return Optional.empty();
         }

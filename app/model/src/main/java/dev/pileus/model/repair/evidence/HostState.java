@@ -4,6 +4,7 @@ import dev.pileus.api.Product;
 import dev.pileus.base.PackagedText;
 import dev.pileus.base.ShellWords;
 import dev.pileus.client.HostAddress;
+import dev.pileus.model.hosts.Dial;
 import dev.pileus.model.hosts.OwnAddress;
 import java.net.InetAddress;
 import java.security.cert.X509Certificate;
@@ -39,13 +40,6 @@ public final class HostState implements HostReading {
     ///
     /// @param host the bound address as `ss` prints it
     public record Listener(String host, String program, long pid) {}
-
-    /// How a TCP connection from this host to another member's port has ended.
-    public enum Dial {
-        OPEN,
-        REFUSED,
-        SILENT
-    }
 
     public HostState(String output) {
         output.lines()

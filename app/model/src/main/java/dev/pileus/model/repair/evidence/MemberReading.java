@@ -3,6 +3,7 @@ package dev.pileus.model.repair.evidence;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.client.HostAddress;
+import dev.pileus.model.hosts.Dial;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -62,7 +63,7 @@ public record MemberReading(
 
     /// Returns how a connection from this member's host to another member has ended, if it was
     /// tried.
-    public Optional<HostState.Dial> dial(MemberReading other) {
+    public Optional<Dial> dial(MemberReading other) {
         return state().flatMap(state -> other.address().flatMap(state::dial));
     }
 

@@ -6,9 +6,9 @@ import dev.pileus.client.HostAddress;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
+import dev.pileus.model.hosts.HostView;
 import dev.pileus.model.join.JoinScene;
 import dev.pileus.model.join.data.DataOrigins;
-import dev.pileus.model.join.server.HostView;
 import dev.pileus.model.join.server.ServerSurvey;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -125,7 +125,8 @@ class JoinChecksTest {
     /// them.
     @Test
     void everyFindingInTheCodeHasItsTextsAndNoTextIsUnused() throws IOException {
-        var code = new StringBuilder();
+        var diskCheck = Path.of("src/main/java/dev/pileus/model/definitions/DiskCheck.java");
+        var code = new StringBuilder(Files.readString(diskCheck));
         try (var files = Files.walk(Path.of("src/main/java/dev/pileus/model/join"))) {
             for (var file : files.filter(Files::isRegularFile).toList()) {
                 code.append(Files.readString(file));
@@ -134,7 +135,7 @@ class JoinChecksTest {
         var keys = ResourceBundle.getBundle("i18n.joining", Locale.ROOT).keySet();
         var used =
                 Pattern.compile(
-                                "(?:obstacle|warning|unchecked|refused)\\(\\s*(?:pool,\\s*)?\"(\\w+)\"")
+                                "(?:obstacle|warning|unchecked|refused|finding)\\(\\s*(?:(?:pool|Level\\.\\w+),\\s*)?\"(\\w+)\"")
                         .matcher(code)
                         .results()
                         .map(found -> "joining.check." + found.group(1))

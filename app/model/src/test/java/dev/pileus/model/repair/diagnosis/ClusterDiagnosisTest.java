@@ -3,8 +3,8 @@ package dev.pileus.model.repair.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.cluster.state.OwnWork;
+import dev.pileus.model.hosts.Dial;
 import dev.pileus.model.repair.evidence.DaemonLog;
-import dev.pileus.model.repair.evidence.HostState.Dial;
 import dev.pileus.model.repair.evidence.PortReading.State;
 import dev.pileus.model.repair.wayout.WayOut;
 import dev.pileus.model.text.Language;

@@ -2,6 +2,7 @@ package dev.pileus.model.repair.diagnosis;
 
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Json;
+import dev.pileus.model.hosts.Dial;
 import dev.pileus.model.repair.evidence.ClusterEvidence;
 import dev.pileus.model.repair.evidence.HostReading;
 import dev.pileus.model.repair.evidence.HostState;
@@ -85,7 +86,7 @@ final class OutageScene {
                                     .put("MESSAGE", text));
         }
 
-        Member dials(Member other, HostState.Dial result) {
+        Member dials(Member other, Dial result) {
             return host("peer " + other.address().replace(':', '/') + " " + result);
         }
 

@@ -1,4 +1,4 @@
-package dev.pileus.model.join.check;
+package dev.pileus.model.definitions;
 
 import dev.pileus.api.Flags;
 import dev.pileus.api.StoragePool;
@@ -7,10 +7,8 @@ import dev.pileus.model.change.Sources;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.Reads;
-import dev.pileus.model.definitions.DefinitionRequest;
-import dev.pileus.model.definitions.DiskReview;
-import dev.pileus.model.join.server.HostShell;
-import dev.pileus.model.join.server.HostView;
+import dev.pileus.model.hosts.HostShell;
+import dev.pileus.model.hosts.HostView;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -26,19 +24,19 @@ public record NewPoolDisks(DefinitionRequest wanted, Sources sources, ClusterIma
     private static final int OBSTACLES_SHOWN = 8;
 
     /// Asks the members and their hosts; blocks.
-    public DiskReview read() {
+    DiskReview read() {
         var obstacles = new ArrayList<Remark>();
         var contents = new ArrayList<Phrase>();
         var identities = new ArrayList<String>();
         for (var disks : Reads.each(members(), this::check)) {
             for (var check : disks.all()) {
-                if (check.isObstacle()) {
+                if (check.level() == DiskCheck.Level.OBSTACLE) {
                     obstacles.add(check.remark());
                 } else if (overwrites(disks.keys())) {
-                    contents.add(check.finding());
+                    contents.add(check.remark().headline());
                 }
             }
-            if (PoolSetup.wipes(disks.keys())) {
+            if (PoolSources.wipes(disks.keys())) {
                 identities.addAll(disks.identities());
             }
         }
@@ -69,11 +67,13 @@ public record NewPoolDisks(DefinitionRequest wanted, Sources sources, ClusterIma
         var pool =
                 new StoragePool(
                         Map.of(), "", wanted.name(), wanted.type(), List.of(), "", List.of());
-        var disks = PoolSetup.disks(pool, keys);
+        var disks = PoolSources.disks(pool, keys);
         if (disks.isEmpty() || keepsContent(keys)) {
             return Stream.empty();
         }
-        var host = HostShell.ofMember(sources, cluster, member).view(List.of(), disks);
+        var host =
+                HostShell.ofMember(sources.connection(), sources.hostSettings(), cluster, member)
+                        .view(List.of(), disks);
         if (host.equals(HostView.NONE) && !overwrites(keys)) {
             return Stream.empty();
         }
@@ -84,7 +84,7 @@ public record NewPoolDisks(DefinitionRequest wanted, Sources sources, ClusterIma
     /// Returns whether the pool is meant to find a pool on its disk: a recovered one, or the one
     /// that another member has made on a shared disk.
     private boolean keepsContent(Map<String, String> keys) {
-        return !PoolSetup.wipes(keys)
+        return !PoolSources.wipes(keys)
                 && (Flags.isOn(keys.getOrDefault("source.recover", ""))
                         || wanted.type().equals("lvmcluster"));
     }
@@ -92,7 +92,7 @@ public record NewPoolDisks(DefinitionRequest wanted, Sources sources, ClusterIma
     /// Returns whether the server formats a disk that holds data. One that lacks `source.wipe` may
     /// always do so.
     private boolean overwrites(Map<String, String> keys) {
-        return PoolSetup.wipes(keys) || !cluster.capabilities().storage().wipesPoolSources();
+        return PoolSources.wipes(keys) || !cluster.capabilities().storage().wipesPoolSources();
     }
 
     /// Returns the keys with which a member will create the pool; none if it has created it.

@@ -1,19 +1,12 @@
-package dev.pileus.model.join.server;
+package dev.pileus.model.hosts;
 
 import dev.pileus.api.Server;
 import dev.pileus.base.PackagedText;
 import dev.pileus.base.ShellWords;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.HostAddress;
-import dev.pileus.model.change.Sources;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.connections.ClusterConnection;
-import dev.pileus.model.hosts.HostAccess;
-import dev.pileus.model.hosts.HostReply;
-import dev.pileus.model.hosts.HostSettings;
-import dev.pileus.model.hosts.HostTarget;
-import dev.pileus.model.hosts.Hosts;
-import dev.pileus.model.hosts.SavedHosts;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,15 +44,16 @@ public final class HostShell {
     /// Returns the shell of the server that answers on a connection.
     ///
     /// @param name with the server's address, fills in the host access
-    public static HostShell ofServer(Sources sources, ClusterConnection server, String name) {
-        return answering(sources, server, name, server.api().firstEndpoint().toString());
+    public static HostShell ofServer(HostSettings access, ClusterConnection server, String name) {
+        return answering(access, server, name, server.api().firstEndpoint().toString());
     }
 
     /// Returns the shell of a member.
     ///
     /// @param name empty for the server that answers
-    public static HostShell ofMember(Sources sources, ClusterImage cluster, String name) {
-        var connection = sources.connection();
+    public static HostShell ofMember(
+            ClusterConnection connection, HostSettings access, ClusterImage cluster, String name) {
+
         var contact = cluster.server().environment().serverName();
         var member = name.isEmpty() ? contact : name;
         var url =
@@ -68,18 +62,18 @@ public final class HostShell {
                         .filter(listed -> !listed.isEmpty())
                         .orElse(connection.api().firstEndpoint().toString());
         return member.equals(contact)
-                ? answering(sources, connection, member, url)
+                ? answering(access, connection, member, url)
                 : new HostShell(
                         connection,
-                        savedAccess(sources),
+                        access,
                         member,
                         url,
                         connection.api().server().get(member).value());
     }
 
     private static HostShell answering(
-            Sources sources, ClusterConnection connection, String name, String url) {
-        var access = savedAccess(sources);
+            HostSettings access, ClusterConnection connection, String name, String url) {
+        var own = access;
         if (connection.api().firstEndpoint() instanceof Endpoint.Unix socket) {
             var host =
                     socket.remote()
@@ -88,13 +82,9 @@ public final class HostShell {
                                             HostAccess.Way.SSH,
                                             String.join(" ", remote.host().arguments())))
                             .orElse(new HostAccess.Host(HostAccess.Way.THIS_COMPUTER, ""));
-            access = access.with(new HostTarget(name, url), host, access.stateDirectory());
+            own = access.with(new HostTarget(name, url), host, access.stateDirectory());
         }
-        return new HostShell(connection, access, name, url, connection.api().server().get());
-    }
-
-    private static HostSettings savedAccess(Sources sources) {
-        return new SavedHosts(sources.connection(), sources.book().directory()).settings();
+        return new HostShell(connection, own, name, url, connection.api().server().get());
     }
 
     /// Reads the host, and changes nothing.
@@ -125,7 +115,8 @@ public final class HostShell {
         return sshMissing;
     }
 
-    /// Removes the empty folder that a [RecoveryScan] has made, if the host lacked it before.
+    /// Removes the empty folder that a scan for lost instances has made, if the host lacked it
+    /// before.
     ///
     /// @param folder relative to the state directory
     public void removeScanFolder(HostView before, String folder) {

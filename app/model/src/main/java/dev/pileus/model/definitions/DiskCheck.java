@@ -1,14 +1,15 @@
-package dev.pileus.model.join.check;
+package dev.pileus.model.definitions;
 
 import dev.pileus.api.HostDevices;
 import dev.pileus.api.Server;
 import dev.pileus.api.StoragePool;
 import dev.pileus.model.cluster.server.Capabilities;
-import dev.pileus.model.join.check.JoinCheck.Topic;
-import dev.pileus.model.join.server.HostView;
-import dev.pileus.model.join.server.HostView.Content;
-import dev.pileus.model.join.server.HostView.Signature;
+import dev.pileus.model.hosts.HostView;
+import dev.pileus.model.hosts.HostView.Content;
+import dev.pileus.model.hosts.HostView.Signature;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 /// @param devices empty if the server does not list its disks
 /// @param member precedes a disk's path in the findings; may be empty
 /// @param keys the member's own settings of the pool
-record DiskCheck(
+public record DiskCheck(
         Server server,
         Optional<HostDevices> devices,
         HostView host,
@@ -35,19 +36,30 @@ record DiskCheck(
     private static final Pattern UNLISTED =
             Pattern.compile("/dev/(.+/.+|(md|loop|zd|dm-|rbd|drbd|nbd|bcache)\\d.*)");
 
+    private static final int MAX_NAMES = 8;
     private static final Set<String> PARTITION_TABLES = Set.of("gpt", "dos", "PMBR");
 
+    /// How much a finding weighs.
+    public enum Level {
+        OBSTACLE,
+        WARNING,
+        UNCHECKED
+    }
+
+    /// What was found on one disk, with advice.
+    public record Finding(Level level, Remark remark) {}
+
     /// Returns a finding for each disk that the source names.
-    List<JoinCheck> all() {
-        return PoolSetup.disks(pool, keys).stream().map(this::of).toList();
+    public List<Finding> all() {
+        return PoolSources.disks(pool, keys).stream().map(this::of).toList();
     }
 
     /// Returns a line for each disk, which changes with its content.
     List<String> identities() {
-        return PoolSetup.disks(pool, keys).stream().map(host::identity).map(this::title).toList();
+        return PoolSources.disks(pool, keys).stream().map(host::identity).map(this::title).toList();
     }
 
-    private JoinCheck of(String path) {
+    private Finding of(String path) {
         var content = host.at(path).content();
         if (content == Content.BUSY || isListedAsBusy(path)) {
             return busy(path);
@@ -56,42 +68,39 @@ record DiskCheck(
         if (!isDisk && (content != Content.UNKNOWN || isListedAsMissing(path))) {
             return missing(path);
         }
-        boolean wipes = PoolSetup.wipes(keys);
+        boolean wipes = PoolSources.wipes(keys);
         boolean isUnused = isDisk && host.findsAllUses();
         if (wipes && !isUnused && Capabilities.of(server).storage().wipesDisksInUse()) {
-            return topic().obstacle("diskUseUnknown", pool.name(), title(path));
+            return finding(Level.OBSTACLE, "diskUseUnknown", pool.name(), title(path));
         }
         if (content == Content.BLANK) {
-            return topic().warning("diskBlank", pool.name(), title(path));
+            return finding(Level.WARNING, "diskBlank", pool.name(), title(path));
         }
         if (content == Content.UNKNOWN && !isListedWithPartitions(path)) {
-            return topic().unchecked("diskUnknown", pool.name(), title(path));
+            return finding(Level.UNCHECKED, "diskUnknown", pool.name(), title(path));
         }
         return wipes
-                ? topic().warning("diskWiped", pool.name(), title(path), content(path))
-                : topic().obstacle("diskFormatted", pool.name(), title(path), content(path));
+                ? finding(Level.WARNING, "diskWiped", pool.name(), title(path), content(path))
+                : finding(Level.OBSTACLE, "diskFormatted", pool.name(), title(path), content(path));
     }
 
-    private JoinCheck busy(String path) {
+    private Finding busy(String path) {
         var users = host.users(path);
-        return topic().obstacle(
-                        "diskBusy",
-                        pool.name(),
-                        title(path),
-                        content(path),
-                        host.signatures(path).size(),
-                        JoinCheck.some(users),
-                        users.size());
+        return finding(
+                Level.OBSTACLE,
+                "diskBusy",
+                pool.name(),
+                title(path),
+                content(path),
+                host.signatures(path).size(),
+                some(users),
+                users.size());
     }
 
-    private JoinCheck missing(String path) {
+    private Finding missing(String path) {
         var disks = listed().map(HostDevices.Disk::path).toList();
-        return topic().obstacle(
-                        "diskMissing",
-                        pool.name(),
-                        title(path),
-                        JoinCheck.some(disks),
-                        disks.size());
+        return finding(
+                Level.OBSTACLE, "diskMissing", pool.name(), title(path), some(disks), disks.size());
     }
 
     /// Names what a disk and its partitions hold.
@@ -154,7 +163,16 @@ record DiskCheck(
         return member.isEmpty() ? path : member + ":" + path;
     }
 
-    private Topic topic() {
-        return PoolSetup.topic(pool, keys);
+    private static Finding finding(Level level, String key, Object... arguments) {
+        var text = "joining.check." + key;
+        var tone = level == Level.OBSTACLE ? Tone.DANGER : Tone.CAUTION;
+        return new Finding(
+                level,
+                new Remark(
+                        tone, Phrase.of(text, arguments), Phrase.of(text + ".advice", arguments)));
+    }
+
+    private static Phrase some(List<String> names) {
+        return Phrase.firstOf(names, MAX_NAMES, ", ");
     }
 }

@@ -1,8 +1,7 @@
-package dev.pileus.model.join.server;
+package dev.pileus.model.hosts;
 
 import dev.pileus.base.Subnet;
 import dev.pileus.client.HostAddress;
-import dev.pileus.model.repair.evidence.HostState.Dial;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package dev.pileus.model.request;
+package dev.pileus.model.definitions;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.model.change.AbsentMembers;
@@ -13,11 +13,6 @@ import dev.pileus.model.change.Sources;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Subject;
-import dev.pileus.model.definitions.DefinitionPlan;
-import dev.pileus.model.definitions.DefinitionRequest;
-import dev.pileus.model.definitions.DiskReview;
-import dev.pileus.model.definitions.ProfileOrProject;
-import dev.pileus.model.join.check.NewPoolDisks;
 import dev.pileus.model.resources.BridgeSubnets;
 import dev.pileus.model.resources.edits.ResourceDeletion;
 import dev.pileus.model.resources.edits.ResourceRequest;
