@@ -8,6 +8,7 @@ import dev.pileus.client.Endpoint;
 import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Link;
+import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.connections.IdentityChoice;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.history.HistoryFolder;
@@ -20,6 +21,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -49,7 +51,9 @@ class HistoryCommandTest {
                         List.of(),
                         List.of(),
                         List.of(),
-                        ClusterDefinitions.NONE);
+                        ClusterDefinitions.NONE,
+                        Set.of(),
+                        Observations.NONE);
         var folder = new HistoryFolder(directory);
         var store = folder.of(image);
         var endpoints = List.of(Endpoint.parse(target));

@@ -126,7 +126,16 @@ final class OpenCluster implements AutoCloseable {
         var api = connection.api();
         var clock = services.time().withZone(ZoneId.systemDefault());
         var sources = new Sources(connection, remote, services.book(), services.connector(), clock);
-        plans = new PlanService(shell, shown, activity, tasks, sources, this::refresh, lifetime);
+        plans =
+                new PlanService(
+                        shell,
+                        shown,
+                        activity,
+                        tasks,
+                        sources,
+                        this::refresh,
+                        live::observe,
+                        lifetime);
         shell.actions().proposeWith(plans::propose, lifetime);
         context = new ClusterContext(shell, shown, connection, plans, tasks, remote, lifetime);
         var maintenance = new Maintenance(context, operations);
@@ -170,7 +179,6 @@ final class OpenCluster implements AutoCloseable {
                         lifetime);
         cancelling.serve(activity);
         cancelling.offer(() -> shown.image().get().operations());
-        plans.reportTo(live.observations());
         joins.offer();
         new LoginActions(context, services.connector(), live::refresh).offer();
         new MarkActions(context, services).offer();
@@ -183,7 +191,7 @@ final class OpenCluster implements AutoCloseable {
                 image -> HeldMemory.measure(connection.api(), image),
                 plans::propose,
                 lifetime);
-        outages = new OutageWiring(context, map, recorded, live.observations());
+        outages = new OutageWiring(context, map, recorded, live::observe);
         shell.views().add(map.view(), lifetime);
         map.offerRaft(lifetime);
         new FormationActions(context).offer();
@@ -195,7 +203,7 @@ final class OpenCluster implements AutoCloseable {
                         services.time(),
                         live::refresh,
                         new RecentChanges(recorded));
-        health.offer(live.observations());
+        health.offer(live::observe);
         ReportDialog.offer(context, health::report);
         ScriptletEditor.addTo(new ClusterSettingsView(context), context).offer();
         new WarningActions(context).offer();
@@ -224,7 +232,7 @@ final class OpenCluster implements AutoCloseable {
         rolling =
                 RollingWiring.offer(
                         context,
-                        live.observations(),
+                        live::observe,
                         services.book().directory(),
                         services.time(),
                         outages::refresh);

@@ -6,7 +6,6 @@ import dev.pileus.client.remotes.FoundRemotes;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Link;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.hosts.HostSettings;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;
@@ -124,7 +123,7 @@ class BastionWindowIT {
         window.awaitImage(
                 "the saved access",
                 TIMEOUT,
-                image -> Observations.of(image).get(HostSettings.class).isPresent());
+                image -> image.observations().get(HostSettings.class).isPresent());
 
         cluster.members().forEach(member -> cluster.killDaemon(member.name()));
         window.click("#nav-members"); // the map has a banner instead of the notice

@@ -8,7 +8,6 @@ import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.IdentityView;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.networks.acl.NetworkAcl;
 import dev.pileus.testkit.IncusCluster;
@@ -31,7 +30,7 @@ class LimitedRightsIT {
     void aViewerKeepsOnlyWhatChangesNothingThroughTheApi(IncusCluster incus) throws Exception {
         var viewer = IdentityView.granting(Set.of(new Permission("server", "/1.0", "viewer")));
         try (var window = LiveConsole.on(incus, settings, image -> image.pending().isEmpty())) {
-            var image = Observations.add(window.image(), viewer);
+            var image = window.image().withObservation(viewer);
             var shell = window.console().shell();
             Desktop.act(() -> shell.actions().checkRightsIn(() -> image));
             var subjects =

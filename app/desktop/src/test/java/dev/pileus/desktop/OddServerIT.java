@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -174,7 +175,9 @@ class OddServerIT {
                 image.warnings(),
                 image.certificates(),
                 image.unread(),
-                ClusterDefinitions.NONE);
+                ClusterDefinitions.NONE,
+                Set.of(),
+                image.observations());
     }
 
     private static void zoomIn(LiveConsole window) {

@@ -19,6 +19,7 @@ import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.MemberImage.LoadSample;
 import dev.pileus.model.cluster.MemberImage.MemberLoad;
+import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.UnreadPart;
 import java.io.IOException;
@@ -32,6 +33,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.stream.IntStream;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -98,7 +100,9 @@ public final class SampleCluster {
                 image.warnings(),
                 image.certificates(),
                 image.unread(),
-                image.definitions());
+                image.definitions(),
+                Set.of(),
+                image.observations());
     }
 
     /// The same after a member has left it.
@@ -162,7 +166,8 @@ public final class SampleCluster {
                 image.certificates(),
                 image.unread(),
                 image.definitions(),
-                image.pending());
+                image.pending(),
+                image.observations());
     }
 
     /// Returns a cluster with one pool, and a member for each share of that pool in use.
@@ -192,7 +197,9 @@ public final class SampleCluster {
                 List.of(),
                 List.of(),
                 new ClusterDefinitions(
-                        List.of(pool), List.of(), List.of(), Map.of(), List.of(), List.of()));
+                        List.of(pool), List.of(), List.of(), Map.of(), List.of(), List.of()),
+                Set.of(),
+                Observations.NONE);
     }
 
     private static ClusterImage of(
@@ -214,7 +221,9 @@ public final class SampleCluster {
                 warnings,
                 certificates,
                 unread,
-                ClusterDefinitions.NONE);
+                ClusterDefinitions.NONE,
+                Set.of(),
+                Observations.NONE);
     }
 
     private static MemberImage evacuated(MemberImage image) {
@@ -248,7 +257,9 @@ public final class SampleCluster {
                 SampleThings.warnings(),
                 SampleThings.certificates(),
                 List.of(),
-                ClusterDefinitions.NONE);
+                ClusterDefinitions.NONE,
+                Set.of(),
+                Observations.NONE);
     }
 
     private static Server server() {

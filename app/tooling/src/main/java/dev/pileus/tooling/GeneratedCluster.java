@@ -11,6 +11,7 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.MemberImage.MemberLoad;
+import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.state.ApartRules;
 import java.time.Instant;
 import java.util.Arrays;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Random;
+import java.util.Set;
 
 /// A seeded, unevenly filled cluster of virtual machines on shared storage, in the forms that
 /// Balance and Ganeti's `hbal` read. Memory is in GiB.
@@ -131,7 +133,9 @@ final class GeneratedCluster {
                 List.of(),
                 List.of(),
                 List.of(),
-                ClusterDefinitions.NONE);
+                ClusterDefinitions.NONE,
+                Set.of(),
+                Observations.NONE);
     }
 
     private MemberImage member(String name, long used) {

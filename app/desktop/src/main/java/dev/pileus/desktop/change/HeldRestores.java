@@ -2,11 +2,11 @@ package dev.pileus.desktop.change;
 
 import dev.pileus.desktop.activity.Activity;
 import dev.pileus.desktop.base.Lifetime;
-import dev.pileus.model.cluster.live.ObservationSink;
 import dev.pileus.model.cluster.state.WaitingRestores;
 import dev.pileus.model.text.Phrase;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /// Shows the restores that wait for a heartbeat, for which the server has no operation yet: in the
 /// activity pane, and in the member's verdict. FX thread only.
@@ -14,15 +14,12 @@ final class HeldRestores {
     private final Activity activity;
     private final Lifetime lifetime;
     private final Set<String> members = new HashSet<>();
-    private ObservationSink observations = _ -> {};
+    private final Consumer<Record> observations;
 
-    HeldRestores(Activity activity, Lifetime lifetime) {
+    HeldRestores(Activity activity, Consumer<Record> observations, Lifetime lifetime) {
         this.activity = activity;
+        this.observations = observations;
         this.lifetime = lifetime;
-    }
-
-    void reportTo(ObservationSink sink) {
-        observations = sink;
     }
 
     /// Keeps the member marked until the plan has ended, since the server's operation appears only
@@ -50,14 +47,14 @@ final class HeldRestores {
     private void hold(RunningPlans.RunningPlan plan, Lifetime running) {
         var member = plan.job().subject().name();
         if (members.add(member)) {
-            observations.observe(new WaitingRestores(members));
+            observations.accept(new WaitingRestores(members));
             running.atEnd(() -> {
                 if (plan.run().isAt(WaitingRestores.PROGRESS)) {
                     plan.run().stop();
                 }
                 activity.forget(plan.id());
                 members.remove(member);
-                observations.observe(new WaitingRestores(members));
+                observations.accept(new WaitingRestores(members));
             });
         }
     }

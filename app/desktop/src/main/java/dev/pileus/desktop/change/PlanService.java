@@ -15,7 +15,6 @@ import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.ResultBriefings;
 import dev.pileus.model.change.Sources;
 import dev.pileus.model.cluster.Subject;
-import dev.pileus.model.cluster.live.ObservationSink;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.planfile.PlanApplication;
 import dev.pileus.model.text.Phrase;
@@ -62,6 +61,7 @@ public final class PlanService {
     /// Creates the plan service for one connection.
     ///
     /// @param refresh reloads the cluster; called after each change
+    /// @param observations adds a value to the live image
     /// @param lifetime ends when the cluster is no longer shown
     public PlanService(
             Shell shell,
@@ -70,11 +70,12 @@ public final class PlanService {
             Tasks tasks,
             Sources sources,
             Runnable refresh,
+            Consumer<Record> observations,
             Lifetime lifetime) {
         this.shell = shell;
         this.cluster = cluster;
         this.activity = new PlanActivity(activity, shell, cluster.image(), lifetime, work);
-        this.heldRestores = new HeldRestores(activity, lifetime);
+        this.heldRestores = new HeldRestores(activity, observations, lifetime);
         this.tasks = tasks;
         this.connection = sources.connection();
         this.planning = new WindowPlanning(shell, cluster, tasks, sources, lifetime);
@@ -106,11 +107,6 @@ public final class PlanService {
     public void propose(PlanApplication application, PlanFacts facts) {
         var request = application.saved().request();
         propose(request, List.of(planning.option(application, request, facts)));
-    }
-
-    /// Sets where the restores that wait for a heartbeat are reported.
-    public void reportTo(ObservationSink observations) {
-        heldRestores.reportTo(observations);
     }
 
     /// Sets what the dialog's Save button does.

@@ -9,7 +9,6 @@ import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.UnreadPart.Part;
-import dev.pileus.model.cluster.live.ObservationSink;
 import dev.pileus.model.forecast.StockCommand;
 import dev.pileus.model.health.CephSurvey;
 import dev.pileus.model.health.Finding;
@@ -25,6 +24,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// Connects the Health view to an open cluster. To let the map load first, the checks start only
 /// once the server's warnings have been read or the connection has failed.
@@ -60,7 +60,7 @@ public final class HealthWiring implements HealthView.Commands {
 
     /// Registers the Health view, its label in the top bar and its actions, until the connection
     /// ends. Adds the status of the backups to the live image.
-    public void offer(ObservationSink observations) {
+    public void offer(Consumer<Record> observations) {
         var backups = new BackupWatch(configuration, context.connection(), observations);
         context.lifetime().atEnd(backups::close);
         context.lifetime().follow(context.cluster().image(), backups::show);

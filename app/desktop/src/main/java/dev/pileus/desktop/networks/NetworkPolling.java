@@ -6,7 +6,6 @@ import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.networks.NetworkSurvey;
 import dev.pileus.model.resources.ResourceKinds;
@@ -91,7 +90,7 @@ final class NetworkPolling {
         return List.of(
                 image.link().getClass(),
                 ResourceKinds.NETWORK.find(subject, image).map(Network::config),
-                Observations.of(image).get(ResourceLists.class));
+                image.observations().get(ResourceLists.class));
     }
 
     private void survey() {

@@ -7,13 +7,13 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.Subject;
-import dev.pileus.model.cluster.live.ObservationSink;
 import dev.pileus.model.hosts.HostSettings;
 import dev.pileus.model.hosts.SavedHosts;
 import dev.pileus.model.hosts.services.HostWatch;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.time.InstantSource;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignR;
@@ -33,12 +33,12 @@ final class HostServiceWiring {
             RollingContext context,
             Supplier<SavedHosts> hosts,
             InstantSource time,
-            ObservationSink sink,
+            Consumer<Record> observations,
             Runnable saved) {
         this.saved = saved;
         this.context = context;
         this.hosts = hosts;
-        watch = new HostWatch(hosts, time, sink);
+        watch = new HostWatch(hosts, time, observations);
         context.lifetime().atEnd(watch::close);
     }
 

@@ -8,7 +8,6 @@ import dev.pileus.model.change.Right;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Subject;
-import dev.pileus.model.cluster.live.ObservationSink;
 import dev.pileus.model.hosts.SavedHosts;
 import dev.pileus.model.rolling.RollingControl;
 import dev.pileus.model.rolling.RollingRunner;
@@ -18,6 +17,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javafx.scene.Node;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignU;
@@ -65,7 +65,7 @@ public final class RollingWiring implements AutoCloseable {
     /// @param hostsSaved runs after the user has changed the host access
     public static RollingWiring offer(
             ClusterContext cluster,
-            ObservationSink observations,
+            Consumer<Record> observations,
             Path directory,
             InstantSource time,
             Runnable hostsSaved) {

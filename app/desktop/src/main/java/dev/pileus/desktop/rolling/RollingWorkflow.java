@@ -6,7 +6,6 @@ import dev.pileus.desktop.wizards.WizardWorkflow.WizardError;
 import dev.pileus.model.change.Briefing;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.hosts.HostAccess;
 import dev.pileus.model.hosts.HostCommands;
 import dev.pileus.model.hosts.HostSettings;
@@ -87,7 +86,7 @@ final class RollingWorkflow extends WizardWorkflow<RollingWorkflow.Page> {
 
     private static HostInputs proposedHosts(Optional<RollingRequest> last, ClusterImage image) {
         var settings =
-                Observations.of(image).get(HostSettings.class).filter(HostSettings::reachesHosts);
+                image.observations().get(HostSettings.class).filter(HostSettings::reachesHosts);
         var inputs =
                 new HostInputs(
                         settings.map(HostSettings::access)

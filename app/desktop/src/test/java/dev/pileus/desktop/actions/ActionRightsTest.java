@@ -8,7 +8,6 @@ import dev.pileus.model.change.Right;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.IdentityView;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
@@ -33,7 +32,7 @@ class ActionRightsTest {
                         Set.of(
                                 new Permission(
                                         "instance", "/1.0/instances/web?project=blue", "user")));
-        actions.checkRightsIn(() -> Observations.add(ClusterImage.nothing(), user));
+        actions.checkRightsIn(() -> ClusterImage.nothing().withObservation(user));
         actions.whenHindered(reasons::add);
     }
 

@@ -7,7 +7,6 @@ import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.RefusedPlan;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.IdentityView;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.settings.SettingsRequest;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -15,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class PlanOptionTest {
     private static final ClusterImage IMAGE = SampleCluster.image();
     private static final ClusterImage WITHOUT_RIGHTS =
-            Observations.add(IMAGE, IdentityView.granting(Set.of()));
+            IMAGE.withObservation(IdentityView.granting(Set.of()));
 
     private final PlanOption option =
             Proposal.of(SettingsRequest.of(IMAGE, "user.owner", "ann"))

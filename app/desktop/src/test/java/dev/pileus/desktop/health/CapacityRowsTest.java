@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.MemberImage.MemberLoad;
+import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.forecast.Scene;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class CapacityRowsTest {
@@ -60,7 +62,9 @@ class CapacityRowsTest {
                                 List.of(),
                                 List.of(),
                                 List.of(),
-                                idle.definitions()));
+                                idle.definitions(),
+                                Set.of(),
+                                Observations.NONE));
         var fine =
                 new HealthReport(
                         idle.takenAt(),

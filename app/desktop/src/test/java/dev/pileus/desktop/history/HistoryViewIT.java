@@ -20,6 +20,7 @@ import dev.pileus.desktop.theme.Theme;
 import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.history.HistoryQuery;
 import dev.pileus.model.history.HistoryRecorder;
 import dev.pileus.model.history.HistoryStore;
@@ -34,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javafx.scene.control.ListView;
 import org.junit.jupiter.api.AfterEach;
@@ -242,7 +244,9 @@ class HistoryViewIT {
                         sample.certificates(),
                         List.of(),
                         new ClusterDefinitions(
-                                List.of(), List.of(), List.of(), Map.of(), profiles, List.of())));
+                                List.of(), List.of(), List.of(), Map.of(), profiles, List.of()),
+                        Set.of(),
+                        Observations.NONE));
         recorder.flush();
     }
 }

@@ -10,6 +10,7 @@ import dev.pileus.desktop.definitions.images.ImageCatalogs;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.connections.Route;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.instances.InstanceRequest;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class InstanceWorkflowTest {
@@ -40,12 +42,9 @@ class InstanceWorkflowTest {
                         List.of(),
                         List.of(),
                         new ClusterDefinitions(
-                                List.of(),
-                                List.of(),
-                                List.of(),
-                                Map.of(),
-                                List.of(web),
-                                List.of()));
+                                List.of(), List.of(), List.of(), Map.of(), List.of(web), List.of()),
+                        Set.of(),
+                        Observations.NONE);
         var wanted = new ArrayList<InstanceRequest.Create>();
         new InstanceWorkflow(
                         image,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.api.Cluster;
 import dev.pileus.api.MemberConfigKey;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Observations;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +29,8 @@ class JoinInputsTest {
                         List.of(),
                         List.of(),
                         empty.definitions(),
-                        empty.pending());
+                        empty.pending(),
+                        Observations.NONE);
 
         assertThat(new JoinInputs(image, "").memberConfig())
                 .map(MemberConfigKey::value)

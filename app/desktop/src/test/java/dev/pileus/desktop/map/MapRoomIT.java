@@ -18,6 +18,7 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.testkit.Slow;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.geometry.Bounds;
@@ -229,7 +230,9 @@ class MapRoomIT {
                         image.warnings(),
                         image.certificates(),
                         image.unread(),
-                        image.definitions()));
+                        image.definitions(),
+                        Set.of(),
+                        image.observations()));
         var entry =
                 new View(
                         View.Place.SETTINGS,

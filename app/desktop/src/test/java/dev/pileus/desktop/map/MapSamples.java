@@ -113,6 +113,7 @@ final class MapSamples {
                 image.certificates(),
                 image.unread(),
                 image.definitions(),
-                pending);
+                pending,
+                image.observations());
     }
 }

@@ -13,7 +13,6 @@ import dev.pileus.desktop.map.MapActions.LaneMode;
 import dev.pileus.desktop.theme.Theme;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Link;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.Reachability;
 import dev.pileus.model.cluster.Reachability.Probe;
 import dev.pileus.model.cluster.Trouble;
@@ -63,7 +62,7 @@ class MapStatesIT {
 
             window.show(evacuated);
             assertThat(window.texts(".tray-state")).containsExactly("Evacuated · answers");
-            window.show(Observations.add(evacuated, new Restarts(Set.of("node3"))));
+            window.show(evacuated.withObservation(new Restarts(Set.of("node3"))));
             assertThat(window.texts(".tray-state")).containsExactly("Evacuated · answers again");
         }
     }
@@ -290,8 +289,8 @@ class MapStatesIT {
                         .image();
         try (var window = new MapWindow()) {
             window.show(
-                    Observations.add(
-                            image, JoinTimes.seen(image, SampleCluster.NOW.minusSeconds(540))));
+                    image.withObservation(
+                            JoinTimes.seen(image, SampleCluster.NOW.minusSeconds(540))));
             window.photograph("map-stalled-join");
 
             assertThat(window.texts("#map-remark"))

@@ -25,6 +25,7 @@ import dev.pileus.model.text.Language;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -121,7 +122,9 @@ class LeftStoppedIT {
                         image.warnings(),
                         image.certificates(),
                         image.unread(),
-                        ClusterDefinitions.NONE));
+                        ClusterDefinitions.NONE,
+                        Set.of(),
+                        image.observations()));
         Desktop.settle();
     }
 

@@ -32,6 +32,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -83,6 +84,7 @@ class PlanFileIT {
                                     services.connector(),
                                     Clock.systemUTC()),
                             () -> {},
+                            _ -> {},
                             lifetime);
             var context =
                     new ClusterContext(
@@ -163,6 +165,8 @@ class PlanFileIT {
                 image.warnings(),
                 image.certificates(),
                 image.unread(),
-                image.definitions());
+                image.definitions(),
+                Set.of(),
+                image.observations());
     }
 }

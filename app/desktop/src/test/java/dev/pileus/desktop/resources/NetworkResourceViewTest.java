@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Network;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.Reachability;
 import dev.pileus.model.cluster.state.Availability;
 import dev.pileus.model.cluster.state.HiddenOutages;
@@ -43,7 +42,7 @@ class NetworkResourceViewTest {
 
     private static ClusterImage withoutBridgeOnM2(ClusterImage image) {
         var item = new Availability.Item("m2", Availability.Kind.INTERFACE, "", "lan");
-        return Observations.add(image, new Availability(Map.of(item, Availability.State.MISSING)));
+        return image.withObservation(new Availability(Map.of(item, Availability.State.MISSING)));
     }
 
     private static Tone tone(ClusterImage image) {

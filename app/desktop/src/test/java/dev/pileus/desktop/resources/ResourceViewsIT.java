@@ -21,6 +21,7 @@ import dev.pileus.model.resources.ResourceKinds;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import javafx.scene.control.TableView;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -83,7 +84,9 @@ class ResourceViewsIT {
                         image.warnings(),
                         image.certificates(),
                         image.unread(),
-                        definitions));
+                        definitions,
+                        Set.of(),
+                        image.observations()));
     }
 
     @AfterEach

@@ -372,6 +372,8 @@ class RollingViewIT {
                         before.images(),
                         before.holders(),
                         List.of(marker),
-                        before.projects()));
+                        before.projects()),
+                Set.of(),
+                image.observations());
     }
 }

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// A window on five sample members whose rolling maintenance has a [ScriptedControl].
 final class RollingWindow implements AutoCloseable {
@@ -57,7 +58,9 @@ final class RollingWindow implements AutoCloseable {
                 image.warnings(),
                 image.certificates(),
                 image.unread(),
-                image.definitions());
+                image.definitions(),
+                Set.of(),
+                image.observations());
     }
 
     /// Wires the feature, as opening a cluster does.

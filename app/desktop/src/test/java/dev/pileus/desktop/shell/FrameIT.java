@@ -323,6 +323,7 @@ class FrameIT {
                 image.certificates(),
                 image.unread(),
                 image.definitions(),
-                pending);
+                pending,
+                image.observations());
     }
 }

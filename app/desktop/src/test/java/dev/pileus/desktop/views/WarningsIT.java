@@ -13,6 +13,7 @@ import dev.pileus.desktop.shell.View;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.stream.Stream;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.control.Label;
@@ -105,6 +106,8 @@ class WarningsIT {
                         warnings,
                         image.certificates(),
                         image.unread(),
-                        image.definitions()));
+                        image.definitions(),
+                        Set.of(),
+                        image.observations()));
     }
 }

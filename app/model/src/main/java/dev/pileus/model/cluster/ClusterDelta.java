@@ -17,8 +17,7 @@ import java.util.function.Function;
 /// @param link whether the connection changed
 /// @param server whether the server information or the cluster information changed
 /// @param members includes members of which only the load changed
-/// @param unread whether the pending or unreadable parts, their errors, or further evidence for
-///   verdicts changed
+/// @param unread whether the pending or unreadable parts, or their errors, changed
 /// @param definitions whether a storage pool, network, image, profile or project changed
 public record ClusterDelta(
         boolean link,
@@ -30,7 +29,8 @@ public record ClusterDelta(
         Changes<Warning> warnings,
         Changes<Certificate> certificates,
         boolean unread,
-        boolean definitions) {
+        boolean definitions,
+        boolean observations) {
 
     public static ClusterDelta between(ClusterImage before, ClusterImage after) {
         return new ClusterDelta(
@@ -45,9 +45,9 @@ public record ClusterDelta(
                 Changes.between(
                         before.certificates(), after.certificates(), Certificate::fingerprint),
                 !before.unread().equals(after.unread())
-                        || !before.pending().equals(after.pending())
-                        || !Observations.of(before).equals(Observations.of(after)),
-                !before.definitions().equals(after.definitions()));
+                        || !before.pending().equals(after.pending()),
+                !before.definitions().equals(after.definitions()),
+                !before.observations().equals(after.observations()));
     }
 
     public boolean isEmpty() {
@@ -55,6 +55,7 @@ public record ClusterDelta(
                 && !server
                 && !unread
                 && !definitions
+                && !observations
                 && members.isEmpty()
                 && groups.isEmpty()
                 && instances.isEmpty()

@@ -44,7 +44,8 @@ public record ClusterImage(
         List<Certificate> certificates,
         List<UnreadPart> unread,
         ClusterDefinitions definitions,
-        Set<Part> pending) {
+        Set<Part> pending,
+        Observations observations) {
     private static final Function<MemberImage, String> MEMBER_KEY = MemberImage::name;
     private static final Function<Instance, InstanceKey> INSTANCE_KEY = InstanceKey::of;
 
@@ -55,39 +56,8 @@ public record ClusterImage(
         operations = List.copyOf(operations);
         warnings = List.copyOf(warnings);
         certificates = List.copyOf(certificates);
-        unread = Observations.copyOf(unread);
+        unread = List.copyOf(unread);
         pending = Set.copyOf(pending);
-    }
-
-    /// Creates a cluster snapshot in which no collection, such as the instance list, still awaits
-    /// its first read.
-    public ClusterImage(
-            Instant takenAt,
-            Link link,
-            Server server,
-            Cluster cluster,
-            List<MemberImage> members,
-            List<ClusterGroup> groups,
-            List<Instance> instances,
-            List<Operation> operations,
-            List<Warning> warnings,
-            List<Certificate> certificates,
-            List<UnreadPart> unread,
-            ClusterDefinitions definitions) {
-        this(
-                takenAt,
-                link,
-                server,
-                cluster,
-                members,
-                groups,
-                instances,
-                operations,
-                warnings,
-                certificates,
-                unread,
-                definitions,
-                Set.of());
     }
 
     private static final ClusterImage NOTHING =
@@ -104,7 +74,8 @@ public record ClusterImage(
                     List.of(),
                     List.of(),
                     ClusterDefinitions.NONE,
-                    EnumSet.allOf(Part.class));
+                    EnumSet.allOf(Part.class),
+                    Observations.NONE);
 
     /// Returns the empty image that is used before anything was read.
     public static ClusterImage nothing() {
@@ -207,6 +178,13 @@ public record ClusterImage(
 
     public Optional<MemberImage> leader() {
         return members.stream().filter(member -> member.member().isLeader()).findFirst();
+    }
+
+    /// Returns a copy of this snapshot in which the value replaces the observation of its type.
+    public ClusterImage withObservation(Record value) {
+        var draft = new ClusterImageDraft(this);
+        draft.observe(value);
+        return draft.image();
     }
 
     /// Returns a copy of this snapshot with its instance list replaced.

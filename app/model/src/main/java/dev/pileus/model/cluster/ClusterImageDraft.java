@@ -48,7 +48,7 @@ public final class ClusterImageDraft {
         unread = image.unread();
         definitions = image.definitions();
         pending = image.pending();
-        observations = Observations.of(image);
+        observations = image.observations();
     }
 
     public ClusterImage image() {
@@ -63,9 +63,10 @@ public final class ClusterImageDraft {
                 operations,
                 warnings,
                 certificates,
-                observations.attachTo(unread),
+                unread,
                 definitions,
-                pending);
+                pending,
+                observations);
     }
 
     public void observe(Record value) {

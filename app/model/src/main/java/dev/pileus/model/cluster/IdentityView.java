@@ -36,7 +36,7 @@ public record IdentityView(Extent extent, Optional<Set<Grant>> grants) {
     }
 
     public static IdentityView in(ClusterImage image) {
-        return Observations.of(image)
+        return image.observations()
                 .get(IdentityView.class)
                 .orElseGet(() ->
                         new IdentityView(

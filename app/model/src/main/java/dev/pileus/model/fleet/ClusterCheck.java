@@ -4,7 +4,6 @@ import dev.pileus.model.backup.job.BackupJournals;
 import dev.pileus.model.backup.job.BackupStatus;
 import dev.pileus.model.backup.job.ScheduleStates;
 import dev.pileus.model.cluster.Link;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.live.FreshImage;
 import dev.pileus.model.connections.ClusterConnection;
@@ -41,7 +40,7 @@ public record ClusterCheck(
         var read = FreshImage.read(api, HealthChecks.PARTS, HealthChecks.MEMBER_TIMEOUT, time);
         if (read.isRead()) {
             var journal = new BackupJournals(directory).of(connection.current(), read);
-            read = Observations.add(read, ScheduleStates.ask(journal));
+            read = read.withObservation(ScheduleStates.ask(journal));
         }
         var image =
                 HostInquiry.inform(

@@ -5,7 +5,6 @@ import dev.pileus.base.IpLiterals;
 import dev.pileus.base.Subnet;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.networks.acl.PortAccess;
 import dev.pileus.model.resources.KindReview;
 import dev.pileus.model.text.Phrase;
@@ -31,7 +30,7 @@ record ListenerReview(NetworkItem.Id id, Network network, ClusterImage image) {
             return KindReview.refusal(obstacle.get());
         }
         var survey = NetworkSurvey.unasked(network, image);
-        var marks = new PortMarks(Observations.of(image).get(NetworkSurvey.class).orElse(survey));
+        var marks = new PortMarks(image.observations().get(NetworkSurvey.class).orElse(survey));
         var cautions = new ArrayList<Remark>();
         cautions.addAll(
                 summary(Tone.CAUTION, "networks.plan.ends", missing(before, after), survey.book()));

@@ -5,7 +5,6 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.client.Timeouts;
 import dev.pileus.model.cluster.ApiObserver;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.cluster.UnreadPart.Part;
@@ -33,7 +32,7 @@ public record ResourceLists(Map<CollectionKind<?, ?, ?>, Listed> lists) {
             ClusterImage image, CollectionKind<?, T, ?> kind, List<T> resources) {
         var lists = new HashMap<>(all(image));
         lists.put(kind, new Listed(List.copyOf(resources), Optional.empty()));
-        return Observations.add(image, new ResourceLists(lists));
+        return image.withObservation(new ResourceLists(lists));
     }
 
     static Listed of(ClusterImage image, CollectionKind<?, ?, ?> kind) {
@@ -46,7 +45,7 @@ public record ResourceLists(Map<CollectionKind<?, ?, ?>, Listed> lists) {
     }
 
     private static Map<CollectionKind<?, ?, ?>, Listed> all(ClusterImage image) {
-        return Observations.of(image)
+        return image.observations()
                 .get(ResourceLists.class)
                 .map(ResourceLists::lists)
                 .orElse(Map.of());

@@ -22,7 +22,6 @@ import dev.pileus.model.change.readback.ReadBack;
 import dev.pileus.model.change.readback.ResultReport;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.live.FreshImage;
 import dev.pileus.model.cluster.server.Capabilities;
@@ -94,9 +93,8 @@ final class ApiClusterAccess implements ClusterAccess {
         try {
             var read = OwnWork.withoutRun(FreshImage.read(api, HealthChecks.PARTS, PROBE, time));
             var image =
-                    Observations.add(
-                            EarlierSilence.addTo(read, watched.get()),
-                            HostStatements.read(hosts.file()));
+                    EarlierSilence.addTo(read, watched.get())
+                            .withObservation(HostStatements.read(hosts.file()));
             var ceph = CephSurvey.take(cephServices, image, time);
             return RunSurvey.of(image, HealthChecks.check(api, image, ceph, time)).with(ceph);
         } catch (InterruptedException closed) {

@@ -1,6 +1,5 @@
 package dev.pileus.model.rolling;
 
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.forecast.ServiceDoubts;
 import dev.pileus.model.forecast.status.DoubtTexts;
 import dev.pileus.model.hosts.services.HostInquiry;
@@ -99,8 +98,7 @@ record HostServiceGate(RunContext context) {
                         Names.ofMembers(waived),
                         context.cluster()::cephServices);
         var asked =
-                Observations.add(
-                        image,
+                image.withObservation(
                         hosts.ask(
                                 turn,
                                 service -> !service.equals(HostServices.MANAGED_CEPH),

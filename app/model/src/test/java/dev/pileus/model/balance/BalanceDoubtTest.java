@@ -10,7 +10,6 @@ import dev.pileus.model.balance.BalanceProposal.Memory;
 import dev.pileus.model.balance.moves.BalanceRequest.Reason;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.state.HeldMemory;
 import dev.pileus.model.cluster.state.MemberMemory;
 import dev.pileus.model.forecast.Guest;
@@ -151,7 +150,7 @@ class BalanceDoubtTest {
                         new InstanceKey("default", "b"),
                         19 * GIB);
 
-        assertThat(propose(Observations.add(cluster.unmeasured(), new HeldMemory(held))).moves())
+        assertThat(propose(cluster.unmeasured().withObservation(new HeldMemory(held))).moves())
                 .isEmpty();
     }
 
@@ -174,7 +173,7 @@ class BalanceDoubtTest {
         var image = cluster.unmeasured();
         var held =
                 image.instances().stream().collect(Collectors.toMap(InstanceKey::of, _ -> bytes));
-        return Observations.add(image, new HeldMemory(held));
+        return image.withObservation(new HeldMemory(held));
     }
 
     private static BalanceProposal propose(ClusterImage image) {

@@ -10,7 +10,6 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
 import dev.pileus.model.balance.BalanceProposal.Memory;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.cluster.state.MeasuredUsage;
 import dev.pileus.model.cluster.state.PlacementGroups;
@@ -206,7 +205,7 @@ class BalancerTest {
 
         var proposal =
                 Balancer.propose(
-                        Observations.add(cluster.image(), new MeasuredUsage(samples)),
+                        cluster.image().withObservation(new MeasuredUsage(samples)),
                         BalanceLimits.DEFAULT);
 
         assertThat(proposal.moves()).hasSize(2);

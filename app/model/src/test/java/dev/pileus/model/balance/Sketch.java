@@ -8,7 +8,6 @@ import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.MemberImage.MemberLoad;
 import dev.pileus.model.cluster.MemberReport;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.state.ApartRules;
 import dev.pileus.model.cluster.state.HeldMemory;
 import dev.pileus.model.forecast.Guest;
@@ -90,7 +89,7 @@ public final class Sketch {
         guests.stream()
                 .filter(guest -> bytes(guest) > 0)
                 .forEach(guest -> held.put(new InstanceKey("default", guest.name()), bytes(guest)));
-        return Observations.add(unmeasured(), new HeldMemory(held));
+        return unmeasured().withObservation(new HeldMemory(held));
     }
 
     ClusterImage unmeasured() {
@@ -108,7 +107,8 @@ public final class Sketch {
                 image.certificates(),
                 image.unread(),
                 image.definitions(),
-                image.pending());
+                image.pending(),
+                image.observations());
     }
 
     private MemberImage loaded(MemberImage member) {

@@ -10,6 +10,7 @@ import dev.pileus.model.forecast.Software;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /// Cluster images with the groups and definitions that a [Scene] lacks.
@@ -73,6 +74,8 @@ public final class SampleImages {
                 image.warnings(),
                 image.certificates(),
                 image.unread(),
-                definitions);
+                definitions,
+                Set.of(),
+                image.observations());
     }
 }

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Small images for tests.
@@ -33,7 +34,9 @@ public final class Images {
                 List.of(),
                 List.of(),
                 List.of(),
-                ClusterDefinitions.NONE);
+                ClusterDefinitions.NONE,
+                Set.of(),
+                Observations.NONE);
     }
 
     static MemberImage image(String name) {

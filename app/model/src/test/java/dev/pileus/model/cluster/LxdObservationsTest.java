@@ -123,7 +123,7 @@ class LxdObservationsTest {
                                 "config",
                                 Map.of("policy", "other", "rigor", "strict"))));
 
-        assertThat(Observations.of(read()).get(PlacementGroups.class).map(PlacementGroups::rules))
+        assertThat(read().observations().get(PlacementGroups.class).map(PlacementGroups::rules))
                 .contains(
                         Map.of(
                                 new PlacementGroups.Name("blue", "g"),
@@ -223,8 +223,7 @@ class LxdObservationsTest {
         try (var client = lxd.client()) {
             for (var observer : ApiObservers.ALL) {
                 observed =
-                        Observations.add(
-                                observed,
+                        observed.withObservation(
                                 observer.observe(client, observed, InstantSource.fixed(now)));
             }
         }

@@ -43,6 +43,7 @@ public final class MarkedImages {
                         old.holders(),
                         profiles,
                         old.projects()),
-                image.pending());
+                image.pending(),
+                image.observations());
     }
 }

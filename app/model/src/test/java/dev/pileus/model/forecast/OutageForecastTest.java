@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.api.Instance;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.ties.BridgeForwards;
 import dev.pileus.model.cluster.ties.BridgeForwards.Bridge;
 import dev.pileus.model.cluster.ties.BridgeForwards.Forward;
@@ -112,7 +111,7 @@ class OutageForecastTest {
         assertThat(move(image, WEB)).singleElement().asString().contains("plan.outage.neighbours");
         assertThat(move(image, WEB, db)).isEmpty();
         assertThat(evacuation(image)).isEmpty();
-        assertThat(move(Observations.add(image, joined), WEB)).isEmpty();
+        assertThat(move(image.withObservation(joined), WEB)).isEmpty();
     }
 
     @ParameterizedTest
@@ -279,9 +278,10 @@ class OutageForecastTest {
 
     private static ClusterImage read(
             Scene cluster, Map<InstanceKey, Set<String>> addresses, Forward... forwards) {
-        return Observations.add(
-                cluster.image(),
-                new BridgeForwards(Map.of("br", new Bridge(List.of(forwards), addresses, false))));
+        return cluster.image()
+                .withObservation(
+                        new BridgeForwards(
+                                Map.of("br", new Bridge(List.of(forwards), addresses, false))));
     }
 
     private static List<Remark> move(ClusterImage image, InstanceKey... instances) {

@@ -3,7 +3,6 @@ package dev.pileus.model.forecast;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.state.PlacementGroups;
 import dev.pileus.model.forecast.maintenance.EvacuationPlan;
 import dev.pileus.model.forecast.maintenance.SafeToReboot;
@@ -74,14 +73,14 @@ class PlacementGroupTest {
     }
 
     private ClusterImage under(boolean spreads, boolean strict) {
-        return Observations.add(
-                scene.image(),
-                new PlacementGroups(
-                        Instant.EPOCH,
-                        Set.of(),
-                        Map.of(
-                                new PlacementGroups.Name("default", "g"),
-                                new PlacementGroups.Rule(spreads, strict))));
+        return scene.image()
+                .withObservation(
+                        new PlacementGroups(
+                                Instant.EPOCH,
+                                Set.of(),
+                                Map.of(
+                                        new PlacementGroups.Name("default", "g"),
+                                        new PlacementGroups.Rule(spreads, strict))));
     }
 
     private static List<InstanceForecast> forecasts(ClusterImage image) {

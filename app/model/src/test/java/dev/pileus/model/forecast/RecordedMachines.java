@@ -10,6 +10,7 @@ import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.Observations;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -50,6 +51,7 @@ public final class RecordedMachines {
                 List.of(),
                 new ClusterDefinitions(
                         answers.pools(), List.of(), List.of(), Map.of(), List.of(), List.of()),
-                Set.of());
+                Set.of(),
+                Observations.NONE);
     }
 }

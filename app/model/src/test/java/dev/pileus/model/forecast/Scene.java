@@ -19,6 +19,7 @@ import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.Reachability;
 import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.UnreadPart;
@@ -354,7 +355,8 @@ public final class Scene {
                 certificates,
                 unread,
                 new ClusterDefinitions(pools, networks, images, holders, profiles, projects),
-                pending);
+                pending,
+                Observations.NONE);
     }
 
     private MemberImage image(Map<String, Object> json) {

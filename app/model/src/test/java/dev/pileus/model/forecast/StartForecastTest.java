@@ -6,7 +6,6 @@ import dev.pileus.api.Instance;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.cluster.state.Availability;
 import dev.pileus.model.cluster.state.Availability.Kind;
@@ -349,7 +348,7 @@ class StartForecastTest {
                         Guest.stopped("idle")
                                 .with(Instance.LAST_POWER, "RUNNING")
                                 .with("security.protection.start", "true"));
-        var image = Observations.add(scene.image(), new StoredBackups(Map.of(DB, 1), Map.of()));
+        var image = scene.image().withObservation(new StoredBackups(Map.of(DB, 1), Map.of()));
 
         var plan = RestorePlan.of(image, "m1", RestoreMode.EVERYTHING);
 
@@ -383,8 +382,7 @@ class StartForecastTest {
     }
 
     private static ClusterImage measured(ClusterImage image, long diskGib) {
-        return Observations.add(
-                image,
+        return image.withObservation(
                 new MeasuredUsage(
                         Map.of(
                                 DB,
@@ -392,7 +390,7 @@ class StartForecastTest {
     }
 
     private static ClusterImage observed(ClusterImage image, Availability.Item item, State state) {
-        return Observations.add(image, new Availability(Map.of(item, state)));
+        return image.withObservation(new Availability(Map.of(item, state)));
     }
 
     private static SafeToReboot.Answer verdict(Scene cluster) {

@@ -6,7 +6,6 @@ import static dev.pileus.model.health.HealthScene.usage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Certificate;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.Reachability;
 import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.UnreadPart.Part;
@@ -131,9 +130,10 @@ class ClusterChecksTest {
     @Test
     void aLostQuorumNamesTheVotersThatTheDiagnosisMisses() {
         var image =
-                Observations.add(
-                        cluster.scene.interrupted(new Trouble.NoAnswer("")).image(),
-                        new OutageFacts(List.of("m2", "m3"), List.of(), Map.of()));
+                cluster.scene
+                        .interrupted(new Trouble.NoAnswer(""))
+                        .image()
+                        .withObservation(new OutageFacts(List.of("m2", "m3"), List.of(), Map.of()));
 
         assertThat(HealthChecks.evaluate(image, HealthSurvey.NONE, image.takenAt()).findings())
                 .map(finding -> said(finding.message()))

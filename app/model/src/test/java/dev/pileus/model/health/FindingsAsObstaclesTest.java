@@ -11,7 +11,6 @@ import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.state.Availability;
 import dev.pileus.model.cluster.state.StoredBackups;
 import dev.pileus.model.forecast.EvacuationMode;
@@ -224,7 +223,7 @@ class FindingsAsObstaclesTest {
     private ClusterImage image() {
         var image = cluster.image();
         for (var value : observed) {
-            image = Observations.add(image, value);
+            image = image.withObservation(value);
         }
         return image;
     }

@@ -154,7 +154,8 @@ final class HealthScene {
                         Map.of(),
                         List.of(),
                         base.definitions().projects()),
-                base.pending());
+                base.pending(),
+                base.observations());
     }
 
     /// Every member has 32 GiB and four processors.

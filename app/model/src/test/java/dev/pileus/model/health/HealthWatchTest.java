@@ -2,7 +2,9 @@ package dev.pileus.model.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.cluster.state.Restarts;
 import dev.pileus.model.forecast.Software;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -15,6 +17,9 @@ class HealthWatchTest {
 
         large.usedGib.put("m7", 9L);
         assertThat(HealthWatch.isDue(before, large.image())).as("a change of load waits").isFalse();
+        assertThat(HealthWatch.isDue(before, before.withObservation(new Restarts(Set.of("m1")))))
+                .as("an observation waits")
+                .isFalse();
         large.scene.justSilent("m7");
         assertThat(HealthWatch.isDue(before, large.image()))
                 .as("a silent member does not")

@@ -3,7 +3,6 @@ package dev.pileus.model.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.state.JoinTimes;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
@@ -34,7 +33,7 @@ class StalledJoinTest {
                     .image();
 
     private static ClusterImage watched(ClusterImage image, int seconds) {
-        return Observations.add(image, JoinTimes.seen(image, BEGAN.plusSeconds(seconds)));
+        return image.withObservation(JoinTimes.seen(image, BEGAN.plusSeconds(seconds)));
     }
 
     private static Finding finding(ClusterImage image, int seconds) {

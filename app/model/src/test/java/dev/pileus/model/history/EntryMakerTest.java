@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.api.Json;
 import dev.pileus.api.Operation;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Observations;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +32,9 @@ class EntryMakerTest {
                         List.of(),
                         List.of(),
                         List.of(),
-                        base.definitions()));
+                        base.definitions(),
+                        Set.of(),
+                        Observations.NONE));
         maker.learnNames(base);
 
         assertThat(

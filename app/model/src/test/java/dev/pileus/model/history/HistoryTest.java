@@ -13,6 +13,7 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.ClusterUpdate;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.operations.OperationWork;
 import dev.pileus.model.history.History.HistoryEntry;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -156,7 +158,9 @@ class HistoryTest {
                         List.of(),
                         List.of(),
                         List.of(),
-                        ClusterDefinitions.NONE);
+                        ClusterDefinitions.NONE,
+                        Set.of(),
+                        Observations.NONE);
         history.look(new ClusterUpdate(now, ClusterDelta.between(image, now)));
         image = now;
     }

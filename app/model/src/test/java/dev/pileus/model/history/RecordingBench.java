@@ -12,6 +12,7 @@ import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.cluster.state.RunProgress;
 import dev.pileus.model.forecast.MarkedImages;
@@ -27,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /// A made-up cluster with a clock, and recorders that write only when they are told to.
@@ -183,7 +185,9 @@ final class RecordingBench implements AutoCloseable {
                 certificates,
                 unread,
                 new ClusterDefinitions(
-                        List.of(), List.of(), List.of(), Map.of(), profiles, List.of()));
+                        List.of(), List.of(), List.of(), Map.of(), profiles, List.of()),
+                Set.of(),
+                Observations.NONE);
     }
 
     private static MemberImage member(String name, String status, List<String> groups) {

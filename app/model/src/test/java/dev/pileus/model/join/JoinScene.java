@@ -9,6 +9,7 @@ import dev.pileus.client.Endpoint;
 import dev.pileus.model.change.Sources;
 import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.ties.RootDisks;
 import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.Scene;
@@ -34,6 +35,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -86,7 +88,9 @@ public final class JoinScene {
                         List.of(),
                         List.of(),
                         List.of(),
-                        ClusterDefinitions.NONE);
+                        ClusterDefinitions.NONE,
+                        Set.of(),
+                        Observations.NONE);
         var output =
                 Stream.concat(
                                 Stream.of(lines),

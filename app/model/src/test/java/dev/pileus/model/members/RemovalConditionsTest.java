@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.api.Product;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.state.Availability;
 import dev.pileus.model.cluster.state.MemberConfigs;
 import dev.pileus.model.forecast.Guest;
@@ -56,13 +55,13 @@ class RemovalConditionsTest {
 
     private ClusterImage withImagesIn(String volume) {
         var settings = Map.of("cluster.https_address", "m3:8443", "storage.images_volume", volume);
-        return Observations.add(scene.image(), new MemberConfigs(Map.of("m3", settings)));
+        return scene.image().withObservation(new MemberConfigs(Map.of("m3", settings)));
     }
 
     private ClusterImage withoutPoolOn(String member) {
         var item = new Availability.Item(member, Availability.Kind.POOL, "", "p");
-        return Observations.add(
-                scene.image(), new Availability(Map.of(item, Availability.State.UNAVAILABLE)));
+        return scene.image()
+                .withObservation(new Availability(Map.of(item, Availability.State.UNAVAILABLE)));
     }
 
     @Test
@@ -157,16 +156,22 @@ class RemovalConditionsTest {
         scene.add(Guest.running("c").on("m3").device("root", "type=disk", "path=/", "pool=p"));
         var lost = Availability.State.UNAVAILABLE;
         var image =
-                Observations.add(
-                        scene.image(),
-                        new Availability(
-                                Map.of(
-                                        new Availability.Item(
-                                                        "m1", Availability.Kind.POOL, "", "p"),
-                                                lost,
-                                        new Availability.Item(
-                                                        "m2", Availability.Kind.POOL, "", "p"),
-                                                lost)));
+                scene.image()
+                        .withObservation(
+                                new Availability(
+                                        Map.of(
+                                                new Availability.Item(
+                                                                "m1",
+                                                                Availability.Kind.POOL,
+                                                                "",
+                                                                "p"),
+                                                        lost,
+                                                new Availability.Item(
+                                                                "m2",
+                                                                Availability.Kind.POOL,
+                                                                "",
+                                                                "p"),
+                                                        lost)));
 
         assertThat(obstacles(scene.image())).isEmpty();
         assertThat(obstacles(image)).isNotEmpty();

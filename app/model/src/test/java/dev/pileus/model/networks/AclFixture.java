@@ -25,6 +25,7 @@ import dev.pileus.model.resources.edits.ConfigChange;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import tools.jackson.databind.node.ObjectNode;
@@ -66,7 +67,9 @@ abstract class AclFixture {
                             List.of(),
                             List.of(),
                             base.unread(),
-                            definitions);
+                            definitions,
+                            Set.of(),
+                            base.observations());
             return ResourceLists.add(image, NetworkAclKind.INSTANCE, acls);
         }
     }

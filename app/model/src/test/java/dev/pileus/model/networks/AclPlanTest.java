@@ -6,7 +6,6 @@ import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.cluster.ties.BridgeForwards;
@@ -95,9 +94,8 @@ class AclPlanTest extends AclFixture {
                         Map.of(new InstanceKey("default", "db"), addresses),
                         false);
         var image =
-                Observations.add(
-                        ResourceLists.add(image(), ForwardKind.INSTANCE, List.of(forward)),
-                        new BridgeForwards(Map.of("br0", bridge)));
+                ResourceLists.add(image(), ForwardKind.INSTANCE, List.of(forward))
+                        .withObservation(new BridgeForwards(Map.of("br0", bridge)));
 
         assertThat(Briefings.effects(edit("", ""), image))
                 .filteredOn(line -> line.contains("192.0.2.5:80 may stop answering"))
@@ -157,8 +155,7 @@ class AclPlanTest extends AclFixture {
                         new UnreadPart(UnreadPart.Part.NETWORKS, Trouble.refused(500, "locked")));
         var stale = new ResourceLists.Listed(recorded.acls(), Optional.of(doubt));
         var image =
-                Observations.add(
-                        image(), new ResourceLists(Map.of(NetworkAclKind.INSTANCE, stale)));
+                image().withObservation(new ResourceLists(Map.of(NetworkAclKind.INSTANCE, stale)));
         var request = new ResourceRequest.Edit(ACL, NetworkAcl.Update.EMPTY, "");
 
         assertThat(cautions(Planner.plan(request, PlanFacts.of(image, ""))))

@@ -6,7 +6,6 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.LiveRequests;
 import dev.pileus.model.change.SampleImages;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.hosts.services.HostAnswers;
 import dev.pileus.model.members.maintenance.Script;
@@ -91,7 +90,7 @@ abstract class PortFixture {
     }
 
     ClusterImage image(ServerApi server) {
-        var image = Observations.add(recorded.image(scene), hosts);
+        var image = recorded.image(scene).withObservation(hosts);
         image = ResourceLists.add(image, KIND, KIND.list(server, image));
         return ResourceLists.add(
                 image, LoadBalancerKind.INSTANCE, LoadBalancerKind.INSTANCE.list(server, image));

@@ -48,6 +48,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.assertj.core.api.SoftAssertions;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -215,7 +216,9 @@ final class ReleasedPlans {
                         all("images", Image.class),
                         Map.of("abcdef012345", List.of("m1", "m2")),
                         all("profiles", Profile.class),
-                        all("projects", Project.class)));
+                        all("projects", Project.class)),
+                Set.of(),
+                base.observations());
     }
 
     private static <T> List<T> all(String key, Class<T> type) {

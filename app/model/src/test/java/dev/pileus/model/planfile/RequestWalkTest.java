@@ -20,7 +20,6 @@ import dev.pileus.model.change.readback.FakeTimer;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.IdentityView;
 import dev.pileus.model.cluster.MemberImage;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.state.RunProgress.Stage;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.forecast.MarkedImages;
@@ -262,7 +261,7 @@ class RequestWalkTest {
 
     private static boolean isRefusedTo(
             Set<Permission> granted, PlanRequest request, Sample sample) {
-        var image = Observations.add(sample.facts().image(), IdentityView.granting(granted));
+        var image = sample.facts().image().withObservation(IdentityView.granting(granted));
         return isRefused(request, sample, image);
     }
 

@@ -52,7 +52,8 @@ public final class SamplePlans {
                 image.certificates(),
                 image.unread(),
                 image.definitions(),
-                image.pending());
+                image.pending(),
+                image.observations());
     }
 
     static SavedPlan saved(PlanRequest request, ClusterImage image) throws PlanFileException {

@@ -8,7 +8,6 @@ import dev.pileus.model.change.Planner;
 import dev.pileus.model.change.RefusedPlan;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.IdentityView;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.state.RunProgress.Stage;
 import dev.pileus.model.forecast.MarkedImages;
 import dev.pileus.model.transfer.TransferFacts;
@@ -75,6 +74,6 @@ class TransferGuardsTest {
         ON_INSTANCE.forEach(one ->
                 granted.add(new Permission("instance", "/1.0/instances/web?project=default", one)));
         granted.removeIf(one -> one.entitlement().equals(lacking));
-        return Observations.add(image, IdentityView.granting(granted));
+        return image.withObservation(IdentityView.granting(granted));
     }
 }

@@ -15,7 +15,6 @@ import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.cluster.live.PortProbe;
@@ -161,7 +160,7 @@ class DatabaseRepairTest {
                         "m3",
                         List.of(new InstanceKey("default", "kept")));
         var facts = new OutageFacts(List.of(), List.of(), recorded);
-        var image = Observations.add(ClusterImage.nothing(), facts);
+        var image = ClusterImage.nothing().withObservation(facts);
         var diagnosis = plan(host(), Product.INCUS, "m3", "m3").diagnosis().with(image);
 
         assertThat(

@@ -12,7 +12,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Product;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.Trouble.Unreachable.Cause;
 import dev.pileus.model.cluster.state.OutageFacts;
@@ -155,7 +154,7 @@ class DiagnosisTest {
     void firstAdvisesBringingBackAVoterWhoseDaemonHangs() {
         var probed = lost(answering("m1"), "m1", ROLES);
         var facts = new OutageFacts(List.of("m2", "m3"), List.of("m2"), Map.of());
-        var diagnosis = probed.with(Observations.add(probed.image(), facts));
+        var diagnosis = probed.with(probed.image().withObservation(facts));
 
         assertThat(diagnosis.verdict().headline().in(ENGLISH))
                 .isEqualTo("Try to bring m2 back first: its host responds.");

@@ -17,7 +17,6 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.live.ApiObservers;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.definitions.DefinitionChange;
@@ -140,8 +139,8 @@ class CollectionKindTest {
     }
 
     private ClusterImage observe(ClusterImage image) {
-        return Observations.add(
-                image, new ResourceLists.Observer().observe(client, image, InstantSource.system()));
+        return image.withObservation(
+                new ResourceLists.Observer().observe(client, image, InstantSource.system()));
     }
 
     private Outcome undo(Outcome outcome, ClusterImage image) {

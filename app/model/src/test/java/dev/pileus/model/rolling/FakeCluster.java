@@ -8,7 +8,6 @@ import dev.pileus.model.change.power.ReadinessCheck;
 import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.change.readback.ResultReport;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.state.RunProgress;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
@@ -192,7 +191,7 @@ final class FakeCluster implements ClusterAccess, HostJobs, InstantSource {
             scene.interrupted(new Trouble.NoAnswer("waiting"));
         }
         extras.accept(ceph.mark(scene));
-        var image = Observations.add(scene.image(), statements);
+        var image = scene.image().withObservation(statements);
         return new RunSurvey(image, Map.copyOf(errors), Map.of(), false)
                 .with(CephSurvey.take(ceph, image, this));
     }

@@ -3,7 +3,6 @@ package dev.pileus.model.rolling;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.state.StoredBackups;
 import dev.pileus.model.cluster.ties.BridgeForwards;
 import dev.pileus.model.forecast.Guest;
@@ -36,7 +35,7 @@ class RollingStartsTest {
     @Test
     void aBlockedWayBackIsAnObstacle() {
         var backups = new StoredBackups(Map.of(new InstanceKey("default", "db"), 1), Map.of());
-        var image = Observations.add(scene.running("m1", "db").image(), backups);
+        var image = scene.running("m1", "db").image().withObservation(backups);
 
         var plan =
                 RollingPlan.of(
@@ -82,7 +81,7 @@ class RollingStartsTest {
         var plan =
                 RollingPlan.of(
                         FakeConsole.request(RollingRequest.Job.REBOOT, List.of("m1")),
-                        Observations.add(scene.image(), new BridgeForwards(Map.of("br", bridge))));
+                        scene.image().withObservation(new BridgeForwards(Map.of("br", bridge))));
 
         assertThat(plan.obstacles()).isEmpty();
         assertThat(FakeConsole.texts(plan.cautions()))

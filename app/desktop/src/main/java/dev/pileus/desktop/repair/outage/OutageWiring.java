@@ -8,7 +8,6 @@ import dev.pileus.desktop.shell.View;
 import dev.pileus.model.backup.job.BackupStatus;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.UnreadPart;
-import dev.pileus.model.cluster.live.ObservationSink;
 import dev.pileus.model.cluster.state.OutageFacts;
 import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.history.HistoryFolder;
@@ -20,6 +19,7 @@ import dev.pileus.model.repair.outage.OutageMap;
 import dev.pileus.model.repair.outage.RecordedMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import javafx.animation.PauseTransition;
 import javafx.util.Duration;
 
@@ -35,7 +35,7 @@ public final class OutageWiring {
     private final ClusterContext context;
     private final MapView map;
     private final ClusterHistory history;
-    private final ObservationSink observations;
+    private final Consumer<Record> observations;
     private final DiagnosisSession session;
     private final DiagnosisActions actions;
     private Lifetime outage = new Lifetime();
@@ -46,7 +46,7 @@ public final class OutageWiring {
             ClusterContext context,
             MapView map,
             ClusterHistory history,
-            ObservationSink observations) {
+            Consumer<Record> observations) {
         this(
                 context,
                 map,
@@ -60,7 +60,7 @@ public final class OutageWiring {
             ClusterContext context,
             MapView map,
             ClusterHistory history,
-            ObservationSink observations,
+            Consumer<Record> observations,
             DiagnosisSession.Source source) {
         this.context = context;
         this.map = map;
@@ -154,7 +154,7 @@ public final class OutageWiring {
         outage.atEnd(() -> {
             map.outage().set(Optional.empty());
             shown.set(false);
-            observations.observe(OutageFacts.NONE);
+            observations.accept(OutageFacts.NONE);
         });
         session.clear();
         session.ask();
@@ -171,7 +171,7 @@ public final class OutageWiring {
         outage.follow(context.cluster().image().map(BackupStatus::of), _ -> show(records.map()));
         outage.follow(
                 map.outage().map(now -> now.map(OutageMap::facts).orElse(OutageFacts.NONE)),
-                observations::observe);
+                observations);
         outage.follow(
                 context.shell().views().shown(),
                 view -> shown.set(view.map(View::place).equals(Optional.of(View.Place.MAP))));

@@ -106,6 +106,7 @@ class OutageWindowIT {
                         tasks,
                         sources,
                         () -> {},
+                        _ -> {},
                         lifetime);
         var context =
                 new ClusterContext(

@@ -2,7 +2,6 @@ package dev.pileus.model.backup.job;
 
 import dev.pileus.model.backup.store.StoredBackup;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
@@ -46,15 +45,14 @@ public record BackupStatus(
     }
 
     public static Optional<BackupStatus> of(ClusterImage image) {
-        return Observations.of(image).get(BackupStatus.class);
+        return image.observations().get(BackupStatus.class);
     }
 
     /// Returns the image with the status of its cluster. Blocks.
     public static ClusterImage inform(
             ClusterImage image, Path configuration, ClusterConnection connection) {
         var server = image.isRead() ? image.server() : connection.server();
-        return Observations.add(
-                image,
+        return image.withObservation(
                 new BackupJournals(configuration)
                         .of(ClusterTraits.of(connection.current(), server, image.certificates()))
                         .status());

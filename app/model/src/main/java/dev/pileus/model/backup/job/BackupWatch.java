@@ -4,13 +4,13 @@ import dev.pileus.client.Endpoint;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.Repeater;
-import dev.pileus.model.cluster.live.ObservationSink;
 import dev.pileus.model.connections.ClusterConnection;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /// Keeps the [BackupStatus] and the [ScheduleStates] recent in a live image. Thread-safe.
 public final class BackupWatch implements AutoCloseable {
@@ -18,15 +18,16 @@ public final class BackupWatch implements AutoCloseable {
 
     private final BackupJournals journals;
     private final ClusterConnection connection;
-    private final ObservationSink sink;
+    private final Consumer<Record> observations;
     private final Repeater reading =
             new Repeater("backups", Duration.ofMinutes(1), Duration.ofMillis(200), this::read);
     private volatile ClusterImage image = ClusterImage.nothing();
 
-    public BackupWatch(Path configuration, ClusterConnection connection, ObservationSink sink) {
+    public BackupWatch(
+            Path configuration, ClusterConnection connection, Consumer<Record> observations) {
         this.journals = new BackupJournals(configuration);
         this.connection = connection;
-        this.sink = sink;
+        this.observations = observations;
         OPEN.add(this);
         reading.start();
     }
@@ -65,8 +66,8 @@ public final class BackupWatch implements AutoCloseable {
     }
 
     private void publish(BackupJournal journal) {
-        sink.observe(journal.status());
-        sink.observe(ScheduleStates.ask(journal));
+        observations.accept(journal.status());
+        observations.accept(ScheduleStates.ask(journal));
     }
 
     @Override

@@ -2,7 +2,6 @@ package dev.pileus.model.backup.job;
 
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.Observations;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -18,7 +17,7 @@ public record ScheduleStates(Map<String, Boolean> enabled) {
     }
 
     public static ScheduleStates of(ClusterImage image) {
-        return Observations.of(image).get(ScheduleStates.class).orElse(UNKNOWN);
+        return image.observations().get(ScheduleStates.class).orElse(UNKNOWN);
     }
 
     /// Asks the scheduler about each schedule of a journal. Blocks.

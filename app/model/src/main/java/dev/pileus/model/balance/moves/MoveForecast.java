@@ -6,7 +6,6 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.state.ApartRules;
 import dev.pileus.model.cluster.state.MeasuredUsage;
 import dev.pileus.model.cluster.state.MeasuredUsage.Sample;
@@ -59,7 +58,7 @@ public final class MoveForecast {
             samples.put(
                     InstanceKey.of(one), new Sample(old.at(), terms.needed(one), old.rootDisk()));
         }
-        this.image = Observations.add(image, new MeasuredUsage(samples));
+        this.image = image.withObservation(new MeasuredUsage(samples));
         this.terms = terms;
         commands = new StockCommands(image.server().product(), remote);
         rules = ApartRules.of(image);
@@ -232,7 +231,8 @@ public final class MoveForecast {
                 image.certificates(),
                 image.unread(),
                 image.definitions(),
-                image.pending());
+                image.pending(),
+                image.observations());
     }
 
     private static Instance relocated(Instance old, String member) {

@@ -88,9 +88,10 @@ public final class LiveCluster implements AutoCloseable {
         return watch;
     }
 
-    /// Returns the sink for the console's own observations.
-    public ObservationSink observations() {
-        return value -> holder.change(draft -> draft.observe(value));
+    /// Adds what the console has found out by other means than the REST API, in place of the value
+    /// of the same type. Thread-safe.
+    public void observe(Record value) {
+        holder.change(draft -> draft.observe(value));
     }
 
     /// Reads everything again soon, e.g. after a change by this console.

@@ -2,7 +2,6 @@ package dev.pileus.model.cluster.state;
 
 import dev.pileus.api.Warning;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.Observations;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -101,7 +100,7 @@ public record Availability(Map<Item, State> states) {
     }
 
     private static Stream<Item> faulty(ClusterImage image) {
-        return Observations.of(image).get(Availability.class).stream()
+        return image.observations().get(Availability.class).stream()
                 .flatMap(all -> all.states.entrySet().stream())
                 .filter(one ->
                         one.getValue() == State.UNAVAILABLE || one.getValue() == State.MISSING)
@@ -117,6 +116,6 @@ public record Availability(Map<Item, State> states) {
     }
 
     private static Optional<State> find(ClusterImage image, Item item) {
-        return Observations.of(image).get(Availability.class).map(all -> all.states.get(item));
+        return image.observations().get(Availability.class).map(all -> all.states.get(item));
     }
 }

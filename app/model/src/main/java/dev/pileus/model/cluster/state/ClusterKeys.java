@@ -7,7 +7,6 @@ import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.Timeouts;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.cluster.server.LocalKeys;
 import java.time.Duration;
@@ -73,6 +72,6 @@ public record ClusterKeys(Server server, boolean known) {
     /// Returns whether the cluster-wide keys in an image can be relied on.
     public static boolean areKnownIn(ClusterImage image) {
         return !image.capabilities().cluster().mayMissClusterKeys()
-                || Observations.of(image).get(Observed.class).map(Observed::known).orElse(true);
+                || image.observations().get(Observed.class).map(Observed::known).orElse(true);
     }
 }

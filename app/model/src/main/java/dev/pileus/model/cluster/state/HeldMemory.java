@@ -8,7 +8,6 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.MemberImage.MemberLoad;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.ParallelReads;
 import java.time.Duration;
 import java.util.HashMap;
@@ -49,7 +48,7 @@ public record HeldMemory(Map<InstanceKey, Long> containers) {
             long total = load.map(MemberLoad::memoryTotal).orElse(0L);
             return OptionalLong.of(InstanceMemory.machineSize(instance, total));
         }
-        return Observations.of(image)
+        return image.observations()
                 .get(HeldMemory.class)
                 .map(held -> held.containers.get(InstanceKey.of(instance)))
                 .map(OptionalLong::of)
@@ -97,7 +96,7 @@ public record HeldMemory(Map<InstanceKey, Long> containers) {
                         .within(new Timeouts(METRICS_TIMEOUT, METRICS_TIMEOUT, METRICS_TIMEOUT));
         var containers = new ConcurrentHashMap<InstanceKey, Long>();
         ParallelReads.forEach(members, AT_ONCE, member -> containers.putAll(read(direct, member)));
-        return Observations.add(image, new HeldMemory(containers));
+        return image.withObservation(new HeldMemory(containers));
     }
 
     private static Map<InstanceKey, Long> read(ServerApi api, String member) {

@@ -3,6 +3,7 @@ package dev.pileus.model.cluster.state;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Server;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.ClusterImageDraft;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.Reachability;
 import java.time.Duration;
@@ -76,19 +77,8 @@ public final class HiddenOutages {
 
     /// Returns a copy of the image in which each member is replaced.
     public static ClusterImage withMembers(ClusterImage image, UnaryOperator<MemberImage> change) {
-        return new ClusterImage(
-                image.takenAt(),
-                image.link(),
-                image.server(),
-                image.cluster(),
-                image.members().stream().map(change).toList(),
-                image.groups(),
-                image.instances(),
-                image.operations(),
-                image.warnings(),
-                image.certificates(),
-                image.unread(),
-                image.definitions(),
-                image.pending());
+        var draft = new ClusterImageDraft(image);
+        draft.members(image.members().stream().map(change).toList());
+        return draft.image();
     }
 }

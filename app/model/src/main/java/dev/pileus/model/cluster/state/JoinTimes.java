@@ -3,7 +3,6 @@ package dev.pileus.model.cluster.state;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.cluster.ApiObserver;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.UnreadPart;
 import java.time.Duration;
 import java.time.Instant;
@@ -61,9 +60,6 @@ public record JoinTimes(Map<String, Instant> firstSeen) {
     }
 
     private static Map<String, Instant> in(ClusterImage image) {
-        return Observations.of(image)
-                .get(JoinTimes.class)
-                .map(JoinTimes::firstSeen)
-                .orElse(Map.of());
+        return image.observations().get(JoinTimes.class).map(JoinTimes::firstSeen).orElse(Map.of());
     }
 }

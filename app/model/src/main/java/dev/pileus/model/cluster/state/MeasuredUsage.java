@@ -3,7 +3,6 @@ package dev.pileus.model.cluster.state;
 import dev.pileus.api.Instance;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.cluster.Observations;
 import java.time.Instant;
 import java.util.Map;
 
@@ -19,7 +18,7 @@ public record MeasuredUsage(Map<InstanceKey, Sample> samples) {
     }
 
     public static Sample of(ClusterImage image, Instance instance) {
-        return Observations.of(image)
+        return image.observations()
                 .get(MeasuredUsage.class)
                 .map(all -> all.samples.get(InstanceKey.of(instance)))
                 .orElse(Sample.NONE);

@@ -3,7 +3,6 @@ package dev.pileus.model.cluster.state;
 import dev.pileus.api.Project;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.Observations;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +18,7 @@ public record MemberConfigs(Map<String, Map<String, String>> byMember) {
 
     /// Returns the settings of a member; empty if they were not read, or are hidden.
     public static Optional<Map<String, String>> of(ClusterImage image, String member) {
-        return Observations.of(image)
+        return image.observations()
                 .get(MemberConfigs.class)
                 .map(all -> all.byMember.get(member))
                 .filter(config -> config.containsKey(ALWAYS_SET));

@@ -5,7 +5,6 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.MemberImage.MemberLoad;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.state.MemoryReading.Source;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
@@ -45,7 +44,7 @@ public record MemberMemory(long used, long total, long doubt, Source source, boo
     }
 
     private static Source source(ClusterImage image, String member) {
-        return Observations.of(image)
+        return image.observations()
                 .get(MemoryReading.Sources.class)
                 .map(sources -> sources.members().get(member))
                 .orElse(Source.RESOURCES);

@@ -2,7 +2,6 @@ package dev.pileus.model.cluster.state;
 
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.cluster.Observations;
 import java.util.List;
 import java.util.Map;
 
@@ -24,6 +23,6 @@ public record OutageFacts(
     }
 
     public static OutageFacts of(ClusterImage image) {
-        return Observations.of(image).get(OutageFacts.class).orElse(NONE);
+        return image.observations().get(OutageFacts.class).orElse(NONE);
     }
 }

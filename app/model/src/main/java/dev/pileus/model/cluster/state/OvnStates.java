@@ -4,7 +4,6 @@ import dev.pileus.api.Network;
 import dev.pileus.api.Project;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
-import dev.pileus.model.cluster.Observations;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +35,7 @@ public record OvnStates(
 
     /// Returns the observation; empty until an OVN network has been looked at.
     public static Optional<OvnStates> in(ClusterImage image) {
-        return Observations.of(image).get(OvnStates.class).filter(one -> !one.equals(NONE));
+        return image.observations().get(OvnStates.class).filter(one -> !one.equals(NONE));
     }
 
     /// Returns the OVN networks that have been created.

@@ -2,7 +2,6 @@ package dev.pileus.model.cluster.state;
 
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -28,7 +27,7 @@ public final class OwnWork {
         this.image = image;
         run =
                 RunProgress.lockIn(image)
-                        .filter(_ -> Observations.of(image).get(SeenByRun.class).isEmpty())
+                        .filter(_ -> image.observations().get(SeenByRun.class).isEmpty())
                         .map(RunProgress::of);
     }
 
@@ -39,7 +38,7 @@ public final class OwnWork {
     /// Returns a copy of the image in which [#run] is empty, for the run's own gates: the run must
     /// neither wait for itself nor excuse an outage by its own announcement.
     public static ClusterImage withoutRun(ClusterImage image) {
-        return Observations.add(image, new SeenByRun());
+        return image.withObservation(new SeenByRun());
     }
 
     /// Returns the rolling maintenance that holds the cluster. Its absence is certain only while

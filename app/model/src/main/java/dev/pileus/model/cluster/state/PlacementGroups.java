@@ -5,7 +5,6 @@ import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.cluster.ApiObserver;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.UnreadPart.Part;
 import java.time.Duration;
 import java.time.Instant;
@@ -60,7 +59,7 @@ public record PlacementGroups(Instant at, Set<Name> used, Map<Name, Rule> rules)
     }
 
     public static Optional<Rule> rule(ClusterImage image, Name name) {
-        return Observations.of(image).get(PlacementGroups.class).map(all -> all.rules.get(name));
+        return image.observations().get(PlacementGroups.class).map(all -> all.rules.get(name));
     }
 
     /// Reads the groups with one request for each project that uses any.
@@ -84,7 +83,7 @@ public record PlacementGroups(Instant at, Set<Name> used, Map<Name, Rule> rules)
                                     .flatMap(one -> Name.of(one).stream())
                                     .collect(Collectors.toSet())
                             : Set.<Name>of();
-            return Observations.of(image)
+            return image.observations()
                     .get(PlacementGroups.class)
                     .filter(last ->
                             last.used.equals(used)

@@ -1,7 +1,6 @@
 package dev.pileus.model.cluster.state;
 
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.Observations;
 import java.util.Set;
 
 /// The evacuated members whose host or daemon was seen to restart during this maintenance.
@@ -11,6 +10,6 @@ public record Restarts(Set<String> members) {
     }
 
     public static Restarts in(ClusterImage image) {
-        return Observations.of(image).get(Restarts.class).orElse(new Restarts(Set.of()));
+        return image.observations().get(Restarts.class).orElse(new Restarts(Set.of()));
     }
 }

@@ -6,7 +6,6 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.cluster.ApiObserver;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.ParallelReads;
 import dev.pileus.model.cluster.UnreadPart.Part;
 import java.time.Duration;
@@ -44,7 +43,7 @@ public record StoredBackups(Map<InstanceKey, Integer> counts, Map<InstanceKey, I
     }
 
     public static StoredBackups of(ClusterImage image) {
-        return Observations.of(image)
+        return image.observations()
                 .get(StoredBackups.class)
                 .orElse(new StoredBackups(Map.of(), Map.of()));
     }

@@ -1,7 +1,6 @@
 package dev.pileus.model.cluster.state;
 
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.text.Phrase;
 import java.util.Set;
 
@@ -16,7 +15,7 @@ public record WaitingRestores(Set<String> members) {
     }
 
     public static boolean includes(ClusterImage image, String member) {
-        return Observations.of(image)
+        return image.observations()
                 .get(WaitingRestores.class)
                 .filter(one -> one.members.contains(member))
                 .isPresent();

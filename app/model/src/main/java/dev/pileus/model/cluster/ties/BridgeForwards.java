@@ -2,7 +2,6 @@ package dev.pileus.model.cluster.ties;
 
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.cluster.Observations;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,6 +42,6 @@ public record BridgeForwards(Map<String, Bridge> bridges) {
 
     /// Returns empty if the bridge has not been read.
     public static Optional<Bridge> of(ClusterImage image, String bridge) {
-        return Observations.of(image).get(BridgeForwards.class).map(all -> all.bridges.get(bridge));
+        return image.observations().get(BridgeForwards.class).map(all -> all.bridges.get(bridge));
     }
 }

@@ -5,7 +5,6 @@ import dev.pileus.api.MemberStatus;
 import dev.pileus.api.StatusCode;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.state.ApartRules;
 import dev.pileus.model.cluster.state.ApartRules.Rule;
 import dev.pileus.model.cluster.state.PlacementGroups;
@@ -146,7 +145,7 @@ public record ReplicaStops(Rule rule, List<InstanceKey> stopping, List<Instance>
             return Optional.of(risk(member));
         }
         var others = serving.stream().map(InstanceKey::of).toList();
-        return Observations.of(image)
+        return image.observations()
                 .get(Unproven.class)
                 .filter(unproven -> unproven.replicas.containsAll(others))
                 .map(unproven ->

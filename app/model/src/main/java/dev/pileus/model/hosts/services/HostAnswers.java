@@ -2,7 +2,6 @@ package dev.pileus.model.hosts.services;
 
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.hosts.services.ServiceAnswer.Fault;
 import dev.pileus.model.hosts.services.ServiceAnswer.State;
 import java.time.Duration;
@@ -39,7 +38,7 @@ public record HostAnswers(Map<Question, ServiceAnswer> answers) {
     }
 
     private static Map<Question, ServiceAnswer> in(ClusterImage image) {
-        return Observations.of(image).get(HostAnswers.class).orElse(NONE).answers;
+        return image.observations().get(HostAnswers.class).orElse(NONE).answers;
     }
 
     /// Returns the answers of a service that are still valid, about any member, the newest first.

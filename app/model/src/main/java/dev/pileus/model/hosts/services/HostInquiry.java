@@ -2,7 +2,6 @@ package dev.pileus.model.hosts.services;
 
 import dev.pileus.cloud.CephServices;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.hosts.HostReply;
 import dev.pileus.model.hosts.HostTarget;
 import dev.pileus.model.hosts.Hosts;
@@ -41,8 +40,8 @@ public final class HostInquiry {
     /// Returns the image with the saved statements, and with new answers about the members.
     public static ClusterImage inform(
             SavedHosts saved, ClusterImage image, Collection<String> members, InstantSource time) {
-        var stated = Observations.add(image, HostStatements.read(saved.file()));
-        return Observations.add(stated, askAll(saved, stated, members, time));
+        var stated = image.withObservation(HostStatements.read(saved.file()));
+        return stated.withObservation(askAll(saved, stated, members, time));
     }
 
     /// Asks all services about each of the members alone, with the saved host access.

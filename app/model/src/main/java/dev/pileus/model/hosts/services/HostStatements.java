@@ -4,7 +4,6 @@ import dev.pileus.api.Network;
 import dev.pileus.api.StoragePool;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.hosts.HostSettingsFile;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.RefusedException;
@@ -56,7 +55,7 @@ public record HostStatements(Set<String> elsewhere, String gate, Optional<Phrase
     }
 
     static HostStatements in(ClusterImage image) {
-        return Observations.of(image).get(HostStatements.class).orElse(NONE);
+        return image.observations().get(HostStatements.class).orElse(NONE);
     }
 
     /// Returns what the pools and networks use that is not known to be local: `ceph`, `ceph:NAME`

@@ -2,9 +2,7 @@ package dev.pileus.model.hosts.services;
 
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.Repeater;
-import dev.pileus.model.cluster.live.ObservationSink;
 import dev.pileus.model.hosts.HostSettings;
 import dev.pileus.model.hosts.SavedHosts;
 import java.time.Duration;
@@ -12,6 +10,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -22,7 +21,7 @@ public final class HostWatch implements AutoCloseable {
 
     private final Supplier<SavedHosts> saved;
     private final InstantSource time;
-    private final ObservationSink sink;
+    private final Consumer<Record> observations;
     private final Repeater asking =
             new Repeater("host-services", INTERVAL, Duration.ofMillis(500), this::ask);
     private volatile ClusterImage image = ClusterImage.nothing();
@@ -33,10 +32,11 @@ public final class HostWatch implements AutoCloseable {
 
     private Optional<HostSettings> askedWith = Optional.empty();
 
-    public HostWatch(Supplier<SavedHosts> saved, InstantSource time, ObservationSink sink) {
+    public HostWatch(
+            Supplier<SavedHosts> saved, InstantSource time, Consumer<Record> observations) {
         this.saved = saved;
         this.time = time;
-        this.sink = sink;
+        this.observations = observations;
         asking.start();
     }
 
@@ -68,20 +68,20 @@ public final class HostWatch implements AutoCloseable {
         var settings = hosts.saved();
         if (!settings.equals(askedWith)) {
             askedWith = settings;
-            settings.ifPresent(sink::observe);
+            settings.ifPresent(observations);
             answers = HostAnswers.NONE;
-            sink.observe(answers);
+            observations.accept(answers);
         }
         var statements = HostStatements.read(hosts.file());
-        sink.observe(statements);
-        var now = Observations.add(image, statements);
+        observations.accept(statements);
+        var now = image.withObservation(statements);
         try {
             for (var member :
                     Stream.concat(selected.stream(), HostServices.witness(now).stream())
                             .distinct()
                             .toList()) {
                 answers = answers.with(HostInquiry.askAll(hosts, now, List.of(member), time));
-                sink.observe(answers);
+                observations.accept(answers);
             }
         } catch (CancellationException closed) {
             // The thread is interrupted, and ends.

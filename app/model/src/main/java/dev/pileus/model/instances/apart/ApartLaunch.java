@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -150,6 +151,8 @@ public record ApartLaunch(ClusterImage image, String project, NewInstance wanted
                 image.warnings(),
                 image.certificates(),
                 image.unread(),
-                image.definitions());
+                image.definitions(),
+                Set.of(),
+                image.observations());
     }
 }

@@ -10,7 +10,6 @@ import dev.pileus.model.change.Sources;
 import dev.pileus.model.change.power.ReadinessCheck;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.state.ApartRules;
 import dev.pileus.model.forecast.maintenance.ReplicaStops;
 import java.time.Duration;
@@ -70,8 +69,7 @@ public record ReplicaReadiness(Set<InstanceKey> stopping)
                         .filter(one -> !ready.contains(Boot.of(one)))
                         .map(InstanceKey::of)
                         .collect(Collectors.toSet());
-        return Observations.add(
-                facts.image(), new ReplicaStops.Unproven(others, passed.isPresent()));
+        return facts.image().withObservation(new ReplicaStops.Unproven(others, passed.isPresent()));
     }
 
     @Override

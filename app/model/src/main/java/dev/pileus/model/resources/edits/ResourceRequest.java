@@ -8,7 +8,6 @@ import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.Right;
 import dev.pileus.model.change.Sources;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.resources.CollectionKind;
@@ -119,7 +118,7 @@ public sealed interface ResourceRequest extends PlanRequest {
     private static ClusterImage inspected(Subject subject, PlanFacts facts) {
         return facts.find(new Inspection(subject))
                 .orElse(Optional.empty())
-                .map(found -> Observations.add(facts.image(), found))
+                .map(found -> facts.image().withObservation(found))
                 .orElse(facts.image());
     }
 

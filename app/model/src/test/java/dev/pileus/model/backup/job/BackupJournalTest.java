@@ -20,7 +20,6 @@ import dev.pileus.model.backup.store.Capture;
 import dev.pileus.model.backup.store.StoredBackup;
 import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.health.CheckCode;
@@ -149,12 +148,9 @@ class BackupJournalTest {
     }
 
     private List<String> findingsWith(Map<String, Boolean> enabled) {
-        var image =
-                Observations.add(Scene.of(Software.INCUS_NEWEST, "m1").image(), journal.status());
+        var image = Scene.of(Software.INCUS_NEWEST, "m1").image().withObservation(journal.status());
         return HealthChecks.evaluate(
-                        Observations.add(image, new ScheduleStates(enabled)),
-                        HealthSurvey.NONE,
-                        NOW)
+                        image.withObservation(new ScheduleStates(enabled)), HealthSurvey.NONE, NOW)
                 .findings()
                 .stream()
                 .filter(finding -> finding.code().name().equals("BACKUPS"))
@@ -389,7 +385,7 @@ class BackupJournalTest {
     void anUnreadableClusterStaysUnknownThoughItsBackupIsOverdue() {
         var report =
                 HealthChecks.evaluate(
-                        Observations.add(ClusterImage.nothing(), journal.status()),
+                        ClusterImage.nothing().withObservation(journal.status()),
                         HealthSurvey.NONE,
                         NOW);
 
@@ -499,8 +495,9 @@ class BackupJournalTest {
 
     private List<String> findings() {
         return HealthChecks.evaluate(
-                        Observations.add(
-                                Scene.of(Software.INCUS_NEWEST, "m1").image(), journal.status()),
+                        Scene.of(Software.INCUS_NEWEST, "m1")
+                                .image()
+                                .withObservation(journal.status()),
                         HealthSurvey.NONE,
                         NOW)
                 .findings()

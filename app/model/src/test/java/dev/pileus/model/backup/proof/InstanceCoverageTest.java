@@ -8,7 +8,6 @@ import dev.pileus.model.backup.retention.ArchiveFixture;
 import dev.pileus.model.backup.store.BackupScope;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.state.OutageFacts;
 import java.nio.file.Path;
 import java.util.List;
@@ -60,7 +59,7 @@ class InstanceCoverageTest {
         var onM1 = List.of(new InstanceKey("default", "web"), new InstanceKey("default", "db"));
         var onM2 = List.of(new InstanceKey(ScratchProject.PREFIX + "1a2b", "db"));
         var outage = new OutageFacts(List.of(), List.of(), Map.of("m1", onM1, "m2", onM2));
-        var image = Observations.add(ClusterImage.nothing(), outage);
+        var image = ClusterImage.nothing().withObservation(outage);
 
         var rows = InstanceCoverage.of(image, copyOf("db"), Set.of());
 

@@ -31,6 +31,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ProofPlanTest {
@@ -165,7 +166,9 @@ class ProofPlanTest {
                         base.warnings(),
                         base.certificates(),
                         base.unread(),
-                        definitions);
+                        definitions,
+                        Set.of(),
+                        base.observations());
         var backup = ProofSamples.backup(Instant.EPOCH, omissions, items);
         return new TrialPlanner(
                 BackupChoice.of(backup, InstantSource.system(), _ -> BackupWorth.UNTESTED),

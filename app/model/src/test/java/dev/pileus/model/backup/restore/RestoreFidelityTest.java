@@ -25,6 +25,7 @@ import java.time.Clock;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -226,7 +227,9 @@ class RestoreFidelityTest {
                         List.of(),
                         Map.of(),
                         List.of(),
-                        List.of(new Project("default", "", Map.of(), List.of()))));
+                        List.of(new Project("default", "", Map.of(), List.of()))),
+                Set.of(),
+                base.observations());
     }
 
     private BackupRestorePlan planFrom(Path folder) {

@@ -18,6 +18,7 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
@@ -69,7 +70,9 @@ abstract class RestoreScene {
                         base.warnings(),
                         base.certificates(),
                         base.unread(),
-                        definitions),
+                        definitions,
+                        Set.of(),
+                        base.observations()),
                 selection,
                 mapping);
     }

@@ -93,6 +93,26 @@ class PublisherTest {
     }
 
     @Test
+    void keepsQuietWhenAnObservationIsRepeated() {
+        record Seen(int count) {}
+        var image = Images.withMembers("m1");
+        publisher.publish(image.withObservation(new Seen(1)));
+        publisher.subscribe(told::add);
+        await().until(() -> told.size() == 1);
+
+        publisher.publish(image.withObservation(new Seen(1)));
+        var later = new CopyOnWriteArrayList<ClusterUpdate>();
+        publisher.subscribe(later::add);
+        await().until(() -> later.size() == 1);
+        assertThat(told).hasSize(1);
+
+        publisher.publish(image.withObservation(new Seen(2)));
+        await().until(() -> told.size() == 2);
+        assertThat(told.getLast().delta().observations()).isTrue();
+        assertThat(told.getLast().delta().unread()).isFalse();
+    }
+
+    @Test
     void keepsQuietWhenOnlyTheTimeOfReadingIsNew() {
         publisher.subscribe(told::add);
         await().until(() -> told.size() == 1);

@@ -9,6 +9,7 @@ import dev.pileus.api.StatusCode;
 import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.operations.OperationWork.OperationProgress.Count;
 import dev.pileus.model.cluster.operations.OperationWork.OperationStage;
 import dev.pileus.model.cluster.operations.OperationWork.Verb;
@@ -17,6 +18,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class OperationTrackerTest {
@@ -177,7 +179,9 @@ class OperationTrackerTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                ClusterDefinitions.NONE);
+                ClusterDefinitions.NONE,
+                Set.of(),
+                Observations.NONE);
     }
 
     private static Instance at(String name, String member) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.pileus.api.Instance;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.state.ApartRules.Break;
 import dev.pileus.model.cluster.state.ApartRules.Cost;
 import dev.pileus.model.cluster.state.ApartRules.Rule;
@@ -79,8 +78,7 @@ class ApartRulesTest {
                         new PlacementGroups.Name("default", "compact"),
                         new PlacementGroups.Rule(false, false));
         var image =
-                Observations.add(
-                        scene.image(), new PlacementGroups(Instant.EPOCH, Set.of(), groups));
+                scene.image().withObservation(new PlacementGroups(Instant.EPOCH, Set.of(), groups));
 
         assertThat(ApartRules.of(image).replicas())
                 .containsOnlyKeys(new Rule("default", "spread", true));

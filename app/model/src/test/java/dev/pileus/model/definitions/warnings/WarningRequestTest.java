@@ -9,6 +9,7 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.definitions.warnings.WarningChange.Kind;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -62,7 +63,9 @@ class WarningRequestTest {
                         warning("b2", "Network", "acknowledged")),
                 image.certificates(),
                 image.unread(),
-                image.definitions());
+                image.definitions(),
+                Set.of(),
+                image.observations());
     }
 
     private static Warning warning(String uuid, String type, String status) {

@@ -10,12 +10,14 @@ import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.UnreadPart;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// Small cluster images for the tests of the timeline.
 final class Maps {
@@ -72,7 +74,9 @@ final class Maps {
                 List.of(),
                 List.of(),
                 unread,
-                ClusterDefinitions.NONE);
+                ClusterDefinitions.NONE,
+                Set.of(),
+                Observations.NONE);
     }
 
     static MemberImage leader(String name) {

@@ -3,7 +3,6 @@ package dev.pileus.model.hosts.services;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.state.Availability;
 import dev.pileus.model.cluster.state.MemberConfigs;
 import dev.pileus.model.forecast.Scene;
@@ -31,7 +30,7 @@ class DaemonStartServiceTest {
     private static ClusterImage with(Scene scene, Map<String, String> settings) {
         var all = new HashMap<>(settings);
         all.putIfAbsent("cluster.https_address", "192.0.2.2:8443");
-        return Observations.add(scene.image(), new MemberConfigs(Map.of("m2", all)));
+        return scene.image().withObservation(new MemberConfigs(Map.of("m2", all)));
     }
 
     private static Optional<State> state(ClusterImage image) {
@@ -83,8 +82,7 @@ class DaemonStartServiceTest {
         assertThat(state(local)).isEmpty();
         assertThat(
                         state(
-                                Observations.add(
-                                        local,
+                                local.withObservation(
                                         new Availability(
                                                 Map.of(item, Availability.State.UNAVAILABLE)))))
                 .contains(State.NO);
@@ -114,10 +112,14 @@ class DaemonStartServiceTest {
     void theConsoleMustNotBeConnectedThroughABridgeOfTheMember() {
         var scene = scene(Software.INCUS_NEWEST).connectedAt("m1", "https://10.77.0.1:8443");
         var image =
-                Observations.add(
-                        scene.image(),
-                        new MemberConfigs(
-                                Map.of("m1", Map.of("cluster.https_address", "192.0.2.1:8443"))));
+                scene.image()
+                        .withObservation(
+                                new MemberConfigs(
+                                        Map.of(
+                                                "m1",
+                                                Map.of(
+                                                        "cluster.https_address",
+                                                        "192.0.2.1:8443"))));
         assertThat(
                         HostServices.DAEMON_START
                                 .without(image, List.of("m1"))

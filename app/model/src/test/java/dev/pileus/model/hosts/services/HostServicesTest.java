@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.state.OvnStates;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Scene;
@@ -44,7 +43,7 @@ class HostServicesTest {
                                 new HostAnswers.Question(HostServices.CEPH, "m2"),
                                 yes));
         return HostServices.CEPH
-                .without(Observations.add(scene.image(), answers), List.of(away))
+                .without(scene.image().withObservation(answers), List.of(away))
                 .orElseThrow()
                 .state();
     }
@@ -74,7 +73,7 @@ class HostServicesTest {
                                 new HostAnswers.Question(HostServices.OTHER, "m1"),
                                 no.with(List.of(ServiceAnswer.Fault.onHost("gate", no.ground())))
                                         .askedAt(Instant.EPOCH)));
-        var image = Observations.add(scene.image(), answers);
+        var image = scene.image().withObservation(answers);
 
         assertThat(HostAnswers.without(image, HostServices.OTHER, List.of("m2"), no).isYes())
                 .isTrue();
@@ -101,10 +100,14 @@ class HostServicesTest {
     }
 
     private ClusterImage withUplinks(Map<String, Boolean> connected) {
-        return Observations.add(
-                scene.image(),
-                new OvnStates(
-                        Optional.empty(), false, Set.of(), Map.of("", connected), Instant.EPOCH));
+        return scene.image()
+                .withObservation(
+                        new OvnStates(
+                                Optional.empty(),
+                                false,
+                                Set.of(),
+                                Map.of("", connected),
+                                Instant.EPOCH));
     }
 
     private State gateways(Map<String, Boolean> connected) {
@@ -125,9 +128,9 @@ class HostServicesTest {
     @Test
     void aGatewayNeedsItsControllerAlsoIfTheDatabasesRunElsewhere() {
         var image =
-                Observations.add(
-                        withUplinks(Map.of("m2", true, "m3", false)),
-                        new HostStatements(Set.of("ceph", "ovn"), "", Optional.empty()));
+                withUplinks(Map.of("m2", true, "m3", false))
+                        .withObservation(
+                                new HostStatements(Set.of("ceph", "ovn"), "", Optional.empty()));
         var service = HostServices.OVN_GATEWAYS;
         assertThat(HostServices.toAsk(image, "m1")).containsExactly(service);
         var fault = new ServiceAnswer.Fault("controller@m2", false, true, Phrase.verbatim(""));
@@ -137,8 +140,7 @@ class HostServicesTest {
                         .askedAt(Instant.EPOCH);
         var answer =
                 service.without(
-                                Observations.add(
-                                        image,
+                                image.withObservation(
                                         new HostAnswers(
                                                 Map.of(
                                                         new HostAnswers.Question(service, "m1"),
@@ -176,8 +178,8 @@ class HostServicesTest {
     void servicesOnOtherHostsAllowAPlainYesAndACompleteCheck() {
         var unstated = withUplinks(Map.of("m1", true, "m2", true, "m3", true));
         var stated =
-                Observations.add(
-                        unstated, new HostStatements(Set.of("ceph", "ovn"), "", Optional.empty()));
+                unstated.withObservation(
+                        new HostStatements(Set.of("ceph", "ovn"), "", Optional.empty()));
         assertThat(SafeToReboot.of(stated, "m2").answer()).isEqualTo(SafeToReboot.Answer.NOW);
         assertThat(unchecked(unstated)).contains("CEPH_HOSTS", "OVN_DATABASES");
         assertThat(unchecked(stated))
@@ -194,9 +196,9 @@ class HostServicesTest {
     })
     void aDatabaseAtALocalAddressIsNotElsewhere(String connection, boolean asked) {
         var image =
-                Observations.add(
-                        scene.config("network.ovn.northbound_connection", connection).image(),
-                        new HostStatements(Set.of("ovn"), "", Optional.empty()));
+                scene.config("network.ovn.northbound_connection", connection)
+                        .image()
+                        .withObservation(new HostStatements(Set.of("ovn"), "", Optional.empty()));
 
         assertThat(HostServices.OVN_DATABASES.needsAsking(image, "m1")).isEqualTo(asked);
     }

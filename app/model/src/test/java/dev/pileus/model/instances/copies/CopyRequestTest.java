@@ -18,7 +18,6 @@ import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.IdentityView;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.planfile.PlanFormat;
@@ -145,7 +144,7 @@ class CopyRequestTest {
         var operator =
                 IdentityView.granting(
                         Set.of(new Permission("project", "/1.0/projects/default", "operator")));
-        var image = Observations.add(image(scene(RUNNING)), operator);
+        var image = image(scene(RUNNING)).withObservation(operator);
         assertThat(List.of(PUBLISH, TO_POOL, rebuild("debian"), copy("old")))
                 .allMatch(request ->
                         Planner.plan(request, PlanFacts.of(image, "")).obstacles().isEmpty());
@@ -201,7 +200,9 @@ class CopyRequestTest {
                         base.warnings(),
                         base.certificates(),
                         base.unread(),
-                        Json.mapper().treeToValue(definitions, ClusterDefinitions.class));
+                        Json.mapper().treeToValue(definitions, ClusterDefinitions.class),
+                        Set.of(),
+                        base.observations());
         return LiveRequests.said(Planner.plan(TO_PROJECT, PlanFacts.of(image, "")).cautions());
     }
 

@@ -12,6 +12,7 @@ import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.instances.forms.devices.DeviceDraft;
@@ -25,6 +26,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,7 +99,9 @@ class ConfigFormTest {
                 List.of(),
                 List.of(),
                 new ClusterDefinitions(
-                        List.of(), List.of(), List.of(), Map.of(), profiles, List.of()));
+                        List.of(), List.of(), List.of(), Map.of(), profiles, List.of()),
+                Set.of(),
+                Observations.NONE);
     }
 
     private ConfigForm form(FormDraft draft) {

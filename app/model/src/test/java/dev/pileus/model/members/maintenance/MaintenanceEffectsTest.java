@@ -13,7 +13,6 @@ import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.cluster.state.ApartRules;
 import dev.pileus.model.cluster.ties.BridgeForwards;
 import dev.pileus.model.cluster.ties.BridgeForwards.Bridge;
@@ -310,7 +309,7 @@ class MaintenanceEffectsTest {
     private static Briefing brief(PlanRequest request, Scene cluster) {
         var forward = new Forward("m1", "192.0.2.10", "80/tcp", "10.0.0.5");
         var bridge = new Bridge(List.of(forward), Map.of(), false);
-        var image = Observations.add(cluster.image(), new BridgeForwards(Map.of("br", bridge)));
+        var image = cluster.image().withObservation(new BridgeForwards(Map.of("br", bridge)));
         var plan = Planner.plan(request, PlanFacts.of(image, ""));
         return PlanBriefings.of(plan, plan.sheet(ENGLISH), List.of(), image, ENGLISH);
     }

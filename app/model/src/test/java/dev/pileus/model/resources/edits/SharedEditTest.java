@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class SharedEditTest {
@@ -98,7 +99,9 @@ class SharedEditTest {
                                 List.of(),
                                 List.of(),
                                 image.unread(),
-                                definitions),
+                                definitions,
+                                Set.of(),
+                                image.observations()),
                         ""));
     }
 

@@ -88,7 +88,8 @@ public final class ScriptedScene {
                         Map.of(),
                         List.of(profile),
                         projects.toList()),
-                image.pending());
+                image.pending(),
+                image.observations());
     }
 
     private static MemberLoad load(int processors, int free) {

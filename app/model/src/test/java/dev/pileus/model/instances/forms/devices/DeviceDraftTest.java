@@ -9,6 +9,7 @@ import dev.pileus.api.StorageVolume;
 import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.Observations;
 import dev.pileus.model.instances.forms.ConfigForm;
 import dev.pileus.model.instances.forms.FormDraft;
 import dev.pileus.model.instances.forms.FormKey;
@@ -21,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class DeviceDraftTest {
@@ -75,7 +77,9 @@ class DeviceDraftTest {
                                 List.of(),
                                 Map.of(),
                                 List.of(profile),
-                                List.of()));
+                                List.of()),
+                        Set.of(),
+                        Observations.NONE);
         var target = FormTarget.of(WEB).orElseThrow();
         return new ConfigForm(
                 target,
