@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 /// Feeds a started program, captures its output, and waits for it. The process never outlives the
 /// wait. Standard output that exceeds the limit is an error, since a part of a listing would pass
 /// for the whole.
+///
+/// Does not use zt-exec: it takes no `ProcessBuilder`, reports success after a failed copy of the
+/// output, and starts five threads for each call instead of two.
 public final class Subprocess {
     /// The maximum number of waits for a stream that a daemon may hold. With a single long wait, a
     /// pause of the whole host could use up the time before the output is read.
