@@ -3,13 +3,11 @@ package dev.pileus.model.rolling;
 import dev.pileus.cloud.CephStatus;
 import dev.pileus.cloud.CloudException;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.health.CephSurvey;
 import dev.pileus.model.hosts.services.ManagedCephService;
 import dev.pileus.model.text.NoticeWords;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.RefusedException;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,11 +25,12 @@ record CephGates(RunContext context) {
     /// override it.
     Gates mayStop(Gates gates, List<String> turn) {
         var image = gates.survey().image();
-        var marked = marked(image, turn);
+        var marked = TurnOrder.withManagedCeph(image, turn);
         if (marked.isEmpty() || !gates.isReadable()) {
             return gates;
         }
-        var unproven = marked(image, TurnOrder.unproven(context.run().members()));
+        var unproven =
+                TurnOrder.withManagedCeph(image, TurnOrder.unproven(context.run().members()));
         var down = Stream.concat(marked.stream(), unproven.stream()).distinct().toList();
         status(gates).ifPresent(status -> gates.add(stopGate(image, status, down)));
         return gates;
@@ -56,7 +55,7 @@ record CephGates(RunContext context) {
             return gates;
         }
         var image = gates.survey().image();
-        for (var name : marked(image, members)) {
+        for (var name : TurnOrder.withManagedCeph(image, members)) {
             if (status.member(name).filter(one -> one.osds() > 0 && !one.noout()).isPresent()) {
                 context.journal().save(draft -> draft.noout(name, true));
                 try {
@@ -77,7 +76,7 @@ record CephGates(RunContext context) {
     /// `noout` once they are.
     Gates settled(Gates gates, List<String> turn) {
         var image = gates.survey().image();
-        var marked = marked(image, turn);
+        var marked = TurnOrder.withManagedCeph(image, turn);
         if (!marked.isEmpty() && gates.isReadable()) {
             status(gates).ifPresent(status -> daemonsBack(gates, status, marked));
         }
@@ -162,12 +161,5 @@ record CephGates(RunContext context) {
                                             ceph.setNoout(member, noout);
                                             return noout;
                                         }));
-    }
-
-    /// Returns the given members that take part in the Pileus-managed Ceph cluster.
-    static List<String> marked(ClusterImage image, Collection<String> members) {
-        return members.stream()
-                .filter(name -> image.member(name).filter(MemberImage::hasManagedCeph).isPresent())
-                .toList();
     }
 }

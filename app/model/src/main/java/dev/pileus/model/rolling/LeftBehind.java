@@ -55,7 +55,7 @@ final class LeftBehind {
     private static boolean isHalfUpdated(RunState run) {
         return run.status() != RunState.Status.FINISHED
                 && (run.phase() == Phase.UPDATE || run.phase() == Phase.ONE_VERSION)
-                && RunMachine.hasUpdateBegun(run);
+                && run.hasUpdateBegun();
     }
 
     private static boolean isUnderway(MemberRun member, Step step) {

@@ -122,7 +122,7 @@ record PlanNotes(RollingRequest request, ClusterImage image, String socketMember
                 && turns.stream().anyMatch(turn -> turn.domain().matches("default|"))) {
             texts.add(Phrase.of("rollingrun.note.noDomain"));
         }
-        if (!turns.isEmpty() && !CephGates.marked(image, request.members()).isEmpty()) {
+        if (!turns.isEmpty() && !TurnOrder.withManagedCeph(image, request.members()).isEmpty()) {
             texts.add(Phrase.of("rollingrun.note.ceph"));
         }
         var awaited = List.copyOf(readiness().keySet());

@@ -42,7 +42,7 @@ final class RunMachine implements AutoCloseable {
                     Hold.of(Hold.Kind.REQUESTED, List.of(), Step.CHECK, reason, Choice.RESUME));
         }
         // A begun update needs no API, and a pause would leave the cluster half updated.
-        boolean updating = run.phase() == Phase.UPDATE && hasUpdateBegun(run);
+        boolean updating = run.phase() == Phase.UPDATE && run.hasUpdateBegun();
         if (!updating && context.cluster().hasLoginEnded()) {
             var reason = Remark.caution("rollingrun.hold.login");
             return context.hold(
@@ -81,16 +81,10 @@ final class RunMachine implements AutoCloseable {
     private static boolean mayPause(RunState run) {
         return switch (run.phase()) {
             case CHECK, BACKUP, DOWNLOAD -> true;
-            case UPDATE -> !hasUpdateBegun(run);
+            case UPDATE -> !run.hasUpdateBegun();
             case ONE_VERSION -> false;
             case TURNS -> run.turn().isEmpty() && run.completed() < run.members().size();
         };
-    }
-
-    static boolean hasUpdateBegun(RunState run) {
-        return run.members().stream()
-                .flatMap(member -> member.step(Step.UPDATE).stream())
-                .anyMatch(state -> !state.isPending() || state.attempt() > 1);
     }
 
     private boolean next() {
@@ -170,7 +164,7 @@ final class RunMachine implements AutoCloseable {
     /// since the API may be down until the other members are updated too; a retry before any daemon
     /// has changed its version checks them again.
     private boolean update() {
-        if (!hasUpdateBegun(context.run()) || isRetryFromTheStart()) {
+        if (!context.run().hasUpdateBegun() || isRetryFromTheStart()) {
             return commands.advance(Step.UPDATE, () -> rules().beforeUpdate());
         }
         boolean progress = commands.advanceUngated(Step.UPDATE);

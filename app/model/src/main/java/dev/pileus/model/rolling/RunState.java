@@ -197,4 +197,10 @@ public record RunState(
         change.accept(draft);
         return draft.state();
     }
+
+    boolean hasUpdateBegun() {
+        return members.stream()
+                .flatMap(member -> member.step(MemberRun.Step.UPDATE).stream())
+                .anyMatch(state -> !state.isPending() || state.attempt() > 1);
+    }
 }

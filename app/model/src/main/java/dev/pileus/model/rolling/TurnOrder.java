@@ -4,6 +4,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.client.route.RemoteSocket;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Link;
+import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.state.ApartRules;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.ServiceDoubts;
@@ -115,7 +116,7 @@ record TurnOrder(
                 && ServiceDoubts.about(survey.image(), turn).stream()
                         .allMatch(Doubt.CephUnasked.class::isInstance)
                 && services.stream().noneMatch(turn::containsAll)
-                && CephGates.marked(survey.image(), turn).size() <= 1
+                && withManagedCeph(survey.image(), turn).size() <= 1
                 && (!CapacityRules.migrates(request) || headroom.apply(turn).fits());
     }
 
@@ -163,5 +164,12 @@ record TurnOrder(
 
     private String domain(String name) {
         return survey.image().member(name).map(one -> one.member().failureDomain()).orElse("");
+    }
+
+    /// Returns the given members that take part in the Pileus-managed Ceph cluster.
+    static List<String> withManagedCeph(ClusterImage image, Collection<String> members) {
+        return members.stream()
+                .filter(name -> image.member(name).filter(MemberImage::hasManagedCeph).isPresent())
+                .toList();
     }
 }
