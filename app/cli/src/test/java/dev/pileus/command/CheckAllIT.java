@@ -13,7 +13,7 @@ import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.OwnIdentity;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.fleet.ClusterCheck;
-import dev.pileus.model.health.MuteBook;
+import dev.pileus.model.health.mutes.MuteBook;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.IncusCluster;

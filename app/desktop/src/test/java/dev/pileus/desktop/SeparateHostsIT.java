@@ -14,7 +14,7 @@ import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.forecast.maintenance.SafeToReboot;
 import dev.pileus.model.forecast.maintenance.SafeToReboot.Answer;
-import dev.pileus.model.health.HealthChecks;
+import dev.pileus.model.health.checks.HealthChecks;
 import dev.pileus.testkit.BareHost;
 import dev.pileus.testkit.InIsolatedNetwork;
 import dev.pileus.testkit.RealHosts;

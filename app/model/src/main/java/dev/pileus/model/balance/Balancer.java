@@ -13,7 +13,7 @@ import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.state.ApartRules;
 import dev.pileus.model.cluster.state.ApartRules.Break;
 import dev.pileus.model.cluster.state.PlacementGroups;
-import dev.pileus.model.health.Headroom;
+import dev.pileus.model.health.capacity.Headroom;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;

@@ -27,7 +27,7 @@ public record Finding(
         return Phrase.of("health.message", headline, evidence);
     }
 
-    static String subject(String project, String name) {
+    public static String subject(String project, String name) {
         return project.isEmpty() || project.equals(Project.DEFAULT) ? name : project + "/" + name;
     }
 }

@@ -1,5 +1,7 @@
 package dev.pileus.model.health;
 
+import dev.pileus.model.health.capacity.CapacityRow;
+import dev.pileus.model.health.capacity.DomainCapacity;
 import dev.pileus.model.text.Phrase;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -32,25 +32,25 @@ public record Remedy(Phrase advice, Phrase label, Step step) {
         ROLLING
     }
 
-    static Remedy propose(Phrase advice, Phrase label, PlanRequest request) {
+    public static Remedy propose(Phrase advice, Phrase label, PlanRequest request) {
         return new Remedy(advice, label, new Step.Propose(request));
     }
 
-    static Remedy show(Phrase advice, Entity entity) {
+    public static Remedy show(Phrase advice, Entity entity) {
         return new Remedy(advice, Phrase.of("health.show", entity.name()), new Step.Show(entity));
     }
 
-    static Remedy show(Phrase advice, Instance instance) {
+    public static Remedy show(Phrase advice, Instance instance) {
         return show(advice, new Entity.Instance(instance.project(), instance.name()));
     }
 
     /// Returns a remedy whose link the window leads to the diagnosis of a member.
-    static Remedy diagnose(Phrase advice, String member) {
+    public static Remedy diagnose(Phrase advice, String member) {
         return new Remedy(
                 advice, Phrase.of("outage.why"), new Step.Show(new Entity.Member(member)));
     }
 
-    static Remedy open(Phrase advice, Page page) {
+    public static Remedy open(Phrase advice, Page page) {
         var label = Phrase.of("health.open." + page.name().toLowerCase(Locale.ROOT));
         return new Remedy(advice, label, new Step.Open(page));
     }

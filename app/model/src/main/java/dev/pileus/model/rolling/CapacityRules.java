@@ -14,7 +14,7 @@ import dev.pileus.model.forecast.start.Hazard;
 import dev.pileus.model.forecast.start.MemoryEstimate;
 import dev.pileus.model.forecast.start.StartRisk;
 import dev.pileus.model.forecast.status.CautionTexts;
-import dev.pileus.model.health.Headroom;
+import dev.pileus.model.health.capacity.Headroom;
 import dev.pileus.model.instances.move.RiskEffects;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;

@@ -3,7 +3,7 @@ package dev.pileus.model.rolling;
 import dev.pileus.cloud.CephStatus;
 import dev.pileus.cloud.CloudException;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.health.CephSurvey;
+import dev.pileus.model.health.survey.CephSurvey;
 import dev.pileus.model.hosts.services.ManagedCephService;
 import dev.pileus.model.text.NoticeWords;
 import dev.pileus.model.text.Phrase;

@@ -6,7 +6,7 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.IdentityView;
 import dev.pileus.model.forecast.Quorum;
-import dev.pileus.model.health.CephSurvey;
+import dev.pileus.model.health.survey.CephSurvey;
 import dev.pileus.model.hosts.services.HostServices;
 import dev.pileus.model.hosts.services.ServiceAnswer;
 import dev.pileus.model.members.MaintenanceTexts;

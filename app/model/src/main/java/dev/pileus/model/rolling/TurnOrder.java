@@ -8,7 +8,7 @@ import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.state.ApartRules;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.ServiceDoubts;
-import dev.pileus.model.health.Headroom;
+import dev.pileus.model.health.capacity.Headroom;
 import dev.pileus.model.hosts.HostAccess.Way;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.MemberRun.StepState;

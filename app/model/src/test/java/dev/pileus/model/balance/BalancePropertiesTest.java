@@ -12,7 +12,7 @@ import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.state.ApartRules;
 import dev.pileus.model.forecast.EligibleMembers;
 import dev.pileus.model.forecast.StockCommands;
-import dev.pileus.model.health.Headroom;
+import dev.pileus.model.health.capacity.Headroom;
 import dev.pileus.model.instances.move.InstanceMove;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;

@@ -16,7 +16,7 @@ import dev.pileus.model.cluster.state.PlacementGroups;
 import dev.pileus.model.cluster.state.RunProgress.Stage;
 import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.MarkedImages;
-import dev.pileus.model.health.Headroom;
+import dev.pileus.model.health.capacity.Headroom;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import java.time.Clock;

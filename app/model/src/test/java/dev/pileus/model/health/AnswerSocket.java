@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.pileus.client.ClientSettings;
 import dev.pileus.client.ServerClient;
 import dev.pileus.model.cluster.live.FreshImage;
+import dev.pileus.model.health.checks.HealthChecks;
+import dev.pileus.model.health.survey.CephSurvey;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -18,6 +18,8 @@ import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.forecast.maintenance.SafeToReboot;
+import dev.pileus.model.health.checks.HealthChecks;
+import dev.pileus.model.health.survey.HealthSurvey;
 import dev.pileus.model.instances.InstanceRequest;
 import dev.pileus.model.instances.PowerChange.Power;
 import dev.pileus.model.members.MemberRequest;

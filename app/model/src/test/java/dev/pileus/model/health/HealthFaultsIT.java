@@ -11,6 +11,7 @@ import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Peers;
 import dev.pileus.model.cluster.live.FreshImage;
 import dev.pileus.model.cluster.state.StoredBackups;
+import dev.pileus.model.health.checks.HealthChecks;
 import dev.pileus.testkit.CephCluster;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.RealCeph;

@@ -8,6 +8,8 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.Software;
+import dev.pileus.model.health.checks.HealthChecks;
+import dev.pileus.model.health.survey.HealthSurvey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

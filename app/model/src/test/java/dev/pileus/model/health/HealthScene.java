@@ -17,6 +17,11 @@ import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.MemberImage.MemberLoad;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
+import dev.pileus.model.health.checks.HealthChecks;
+import dev.pileus.model.health.survey.CephSurvey;
+import dev.pileus.model.health.survey.HealthSurvey;
+import dev.pileus.model.health.survey.MemberFacts;
+import dev.pileus.model.health.survey.Surveyor;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -41,26 +46,27 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /// A healthy cluster with its survey, which a test then breaks.
-final class HealthScene {
-    static final Instant NOW = Instant.parse("2026-11-20T15:42:10Z");
-    static final long GIB = 1L << 30;
+public final class HealthScene {
+    public static final Instant NOW = Instant.parse("2026-11-20T15:42:10Z");
+    public static final long GIB = 1L << 30;
 
     private static final String FRESH = certificateEndingIn(Duration.ofDays(3000));
 
-    final Scene scene;
-    final Map<String, MemberFacts> facts = new HashMap<>();
-    final Map<String, Long> usedGib = new HashMap<>();
-    final Map<InstanceKey, Integer> backups = new HashMap<>();
-    final List<Warning> warnings = new ArrayList<>();
-    final List<Certificate> certificates = new ArrayList<>();
-    final List<StoragePool> pools = new ArrayList<>();
-    final List<Network> networks = new ArrayList<>();
-    final List<String> extensions = new ArrayList<>(List.of("container_backup", "cluster_healing"));
-    String certificate = FRESH;
-    boolean readsBackups = true;
-    Function<ClusterImage, CephSurvey> ceph = _ -> new CephSurvey.Unasked();
+    public final Scene scene;
+    public final Map<String, MemberFacts> facts = new HashMap<>();
+    public final Map<String, Long> usedGib = new HashMap<>();
+    public final Map<InstanceKey, Integer> backups = new HashMap<>();
+    public final List<Warning> warnings = new ArrayList<>();
+    public final List<Certificate> certificates = new ArrayList<>();
+    public final List<StoragePool> pools = new ArrayList<>();
+    public final List<Network> networks = new ArrayList<>();
+    public final List<String> extensions =
+            new ArrayList<>(List.of("container_backup", "cluster_healing"));
+    public String certificate = FRESH;
+    public boolean readsBackups = true;
+    public Function<ClusterImage, CephSurvey> ceph = _ -> new CephSurvey.Unasked();
 
-    HealthScene(Software software, String... members) {
+    public HealthScene(Software software, String... members) {
         scene = Scene.of(software, members).config("user.any", "");
         if (members.length == 0) {
             scene.standalone().config("core.https_address", ":8443");
@@ -75,26 +81,26 @@ final class HealthScene {
         pools.add(pool("default", "dir", "Created"));
     }
 
-    static HealthScene ofThree() {
+    public static HealthScene ofThree() {
         return new HealthScene(Software.INCUS_NEWEST, "m1", "m2", "m3");
     }
 
-    static String certificateEndingIn(Duration left) {
+    public static String certificateEndingIn(Duration left) {
         var made = NOW.plus(left).atZone(ZoneOffset.UTC).minusYears(10).toInstant();
         var maker = new ClientCertificates(InstantSource.fixed(made), new SecureRandom());
         return PemCertificates.text(maker.create("test").chain());
     }
 
-    static StoragePool pool(String name, String driver, String status) {
+    public static StoragePool pool(String name, String driver, String status) {
         return new StoragePool(Map.of(), "", name, driver, List.of(), status, List.of());
     }
 
     /// Both arguments are percentages.
-    static PoolUsage usage(int space, int inodes) {
+    public static PoolUsage usage(int space, int inodes) {
         return new PoolUsage(new Usage(space * GIB, 100 * GIB), new Usage(inodes, 100));
     }
 
-    static MemberFacts facts(
+    public static MemberFacts facts(
             String version, String qemu, String vendor, int secondsAhead, PoolUsage usage) {
         return new MemberFacts(
                 Optional.of(version),
@@ -106,13 +112,13 @@ final class HealthScene {
                 Map.of("default", usage));
     }
 
-    HealthScene with(Consumer<Scene> change) {
+    public HealthScene with(Consumer<Scene> change) {
         change.accept(scene);
         return this;
     }
 
     /// Adds a warning that Incus 7 was recorded to give, with another status, member and entity.
-    void warn(String type, String status, String member, String url) {
+    public void warn(String type, String status, String member, String url) {
         var recorded =
                 Stream.of(HealthFault.FAILED_BOOT, HealthFault.FAST_CLOCK_WARNED)
                         .map(fault ->
@@ -130,7 +136,7 @@ final class HealthScene {
         warnings.add(Json.mapper().treeToValue(recorded, Warning.class));
     }
 
-    ClusterImage image() {
+    public ClusterImage image() {
         var base = scene.image();
         var json = Json.mapper().<ObjectNode>valueToTree(base.server());
         extensions.forEach(json.withArrayProperty("api_extensions")::add);
@@ -180,11 +186,11 @@ final class HealthScene {
                 member.otherLeader());
     }
 
-    HealthReport report() {
+    public HealthReport report() {
         return report(NOW);
     }
 
-    HealthReport report(Instant at) {
+    public HealthReport report(Instant at) {
         var image = image();
         var counts = new HashMap<InstanceKey, Integer>();
         if (readsBackups) {
@@ -196,15 +202,15 @@ final class HealthScene {
 
     /// Returns what a check says, such as `error m2, unchecked`, after checking that its texts
     /// exist.
-    String outcome(CheckCode code) {
+    public String outcome(CheckCode code) {
         return outcome(code.name());
     }
 
-    String outcome(String code) {
+    public String outcome(String code) {
         return outcome(report(NOW), code);
     }
 
-    static String outcome(HealthReport report, String code) {
+    public static String outcome(HealthReport report, String code) {
         var words = new ArrayList<String>();
         report.findings().stream()
                 .filter(one -> one.code().name().equals(code))
@@ -231,7 +237,7 @@ final class HealthScene {
         return String.join(", ", words);
     }
 
-    Finding finding(CheckCode code) {
+    public Finding finding(CheckCode code) {
         return report().findings().stream()
                 .filter(one -> one.code() == code)
                 .findFirst()
@@ -239,7 +245,7 @@ final class HealthScene {
     }
 
     /// Returns the English text, after checking that it is complete in both languages.
-    static String said(Phrase phrase) {
+    public static String said(Phrase phrase) {
         for (var language : Language.values()) {
             assertThat(phrase.in(new Messages(language, Clock.fixed(NOW, ZoneOffset.UTC))))
                     .isNotBlank()

@@ -5,6 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.model.cluster.Peers;
 import dev.pileus.model.cluster.live.FreshImage;
+import dev.pileus.model.health.checks.HealthChecks;
+import dev.pileus.model.health.mutes.MuteBook;
+import dev.pileus.model.health.survey.CephSurvey;
+import dev.pileus.model.health.watch.HealthState;
+import dev.pileus.model.health.watch.HealthWatch;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.IncusCluster;

@@ -7,7 +7,7 @@ import dev.pileus.cloud.CephStatus;
 import dev.pileus.cloud.Notice;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.FakeCeph;
-import dev.pileus.model.health.CephSurvey;
+import dev.pileus.model.health.survey.CephSurvey;
 import dev.pileus.model.rolling.Hold.Choice;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.RollingRequest.Job;

@@ -10,7 +10,7 @@ import dev.pileus.model.cluster.Peers;
 import dev.pileus.model.cluster.live.FreshImage;
 import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.maintenance.RestorePlan;
-import dev.pileus.model.health.HealthChecks;
+import dev.pileus.model.health.checks.HealthChecks;
 import dev.pileus.model.hosts.HostAccess;
 import dev.pileus.model.members.maintenance.LeaderHeartbeat;
 import dev.pileus.model.members.maintenance.MaintenanceRun;

@@ -16,7 +16,7 @@ import dev.pileus.model.forecast.FakeCeph;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.forecast.maintenance.EvacuationPlan;
-import dev.pileus.model.health.CephSurvey;
+import dev.pileus.model.health.survey.CephSurvey;
 import dev.pileus.model.hosts.HostAccess;
 import dev.pileus.model.hosts.HostReply;
 import dev.pileus.model.hosts.Hosts;

@@ -11,7 +11,7 @@ import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.forecast.maintenance.EvacuationPlan;
 import dev.pileus.model.forecast.maintenance.SafeToReboot;
-import dev.pileus.model.health.HealthChecks;
+import dev.pileus.model.health.checks.HealthChecks;
 import dev.pileus.model.members.maintenance.PlanResult.InstanceResult.Verdict;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.LxdCluster;

@@ -1,0 +1,105 @@
+package dev.pileus.model.health.checks;
+
+import dev.pileus.model.cluster.UnreadPart.Part;
+import dev.pileus.model.cluster.state.MemberCertificates;
+import dev.pileus.model.health.Finding;
+import dev.pileus.model.health.Remedy;
+import dev.pileus.model.health.Severity;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.trust.PemCertificates;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Finds cluster, member and client certificates that expire soon. The severity depends on the
+/// remaining share of the validity period, so that a short-lived certificate is not an error until
+/// its renewal is overdue.
+final class CertExpiryCheck implements HealthCheck {
+    private static final Duration NOTICE = Duration.ofDays(30);
+    private static final int LAST_PART = 10;
+
+    @Override
+    public void run(CheckRun run) {
+        if (!run.has()) {
+            return;
+        }
+        var replace = Remedy.open(Phrase.of("health.expiry.replace"), Remedy.Page.CERTIFICATES);
+        parse(run.image().server().environment().certificate())
+                .ifPresentOrElse(
+                        own ->
+                                judge(
+                                        run,
+                                        own,
+                                        Finding.CLUSTER,
+                                        Phrase.of("health.expiry.own"),
+                                        Severity.ERROR,
+                                        replace),
+                        () -> run.couldNotCheck(Phrase.of("health.gap.certificate")));
+        if (!run.hasAdministrator() || !run.has(Part.CERTIFICATES)) {
+            return;
+        }
+        for (var entry : run.image().certificates()) {
+            boolean ofMember = MemberCertificates.isOfServer(entry);
+            // Skips expired client certificates, since those clients are already locked out.
+            parse(entry.certificate())
+                    .filter(one -> ofMember || one.getNotAfter().toInstant().isAfter(run.now()))
+                    .ifPresent(one ->
+                            judge(
+                                    run,
+                                    one,
+                                    MemberCertificates.subject(entry),
+                                    Phrase.of("health.expiry.of", entry.name()),
+                                    ofMember ? Severity.ERROR : Severity.WARNING,
+                                    Remedy.open(
+                                            Phrase.of("health.expiry.renew"),
+                                            Remedy.Page.CERTIFICATES)));
+        }
+    }
+
+    private static void judge(
+            CheckRun run,
+            X509Certificate certificate,
+            String subject,
+            Phrase name,
+            Severity near,
+            Remedy remedy) {
+        var end = certificate.getNotAfter().toInstant();
+
+        var left = Duration.between(run.now(), end);
+        if (left.compareTo(NOTICE) >= 0) {
+            return;
+        }
+        long passed =
+                Stream.of(7, 1, 0)
+                        .filter(days -> left.compareTo(Duration.ofDays(days)) < 0)
+                        .count();
+        run.found(
+                isNear(certificate.getNotBefore().toInstant(), end, run.now())
+                        ? near
+                        : Severity.NOTE,
+                subject,
+                passed,
+                left.isNegative()
+                        ? Phrase.of("health.expiry.over", name)
+                        : Phrase.of("health.expiry", name, left),
+                Phrase.of("health.expiry.evidence", new Phrase.FullMoment(end)),
+                remedy);
+    }
+
+    static boolean isNear(Instant start, Instant end, Instant now) {
+        return now.isAfter(end.minus(Duration.between(start, end).dividedBy(LAST_PART)));
+    }
+
+    private static Optional<X509Certificate> parse(String pem) {
+        try {
+            return pem.isBlank()
+                    ? Optional.empty()
+                    : PemCertificates.parse(pem).stream().findFirst();
+        } catch (CertificateException unreadable) {
+            return Optional.empty();
+        }
+    }
+}

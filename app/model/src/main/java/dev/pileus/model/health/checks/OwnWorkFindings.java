@@ -1,0 +1,64 @@
+package dev.pileus.model.health.checks;
+
+import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.state.OwnWork;
+import dev.pileus.model.health.Remedy;
+import dev.pileus.model.health.Severity;
+import dev.pileus.model.members.MemberRequest;
+import dev.pileus.model.text.Phrase;
+
+/// Reports the members whose state a console has caused, for which the usual advice would do harm.
+final class OwnWorkFindings {
+    private OwnWorkFindings() {}
+
+    /// Reports a member that a repair has left out, or whose outage a run expects.
+    ///
+    /// @return false if it is neither, and nothing was reported
+    static boolean outage(CheckRun run, MemberImage member) {
+        var name = member.name();
+        if (OwnWork.isLeftOut(member)) {
+            run.found(
+                    Severity.ERROR,
+                    name,
+                    Phrase.of("ownwork.leftOut.headline", name),
+                    Phrase.of(
+                            member.isSilent()
+                                    ? "ownwork.leftOut.evidence"
+                                    : "ownwork.leftOut.notSilent"),
+                    Remedy.propose(
+                            Phrase.of("ownwork.leftOut.advice"),
+                            Phrase.of("ownwork.leftOut.remove", name),
+                            new MemberRequest.Remove(name)));
+            return true;
+        }
+        return member.reachability().hasFailed()
+                && OwnWork.of(run.image()).expectsOutage(name)
+                && turn(run, name);
+    }
+
+    /// Reports a member whose turn it is in a rolling maintenance.
+    ///
+    /// @return false if it is not, and nothing was reported
+    static boolean turn(CheckRun run, String member) {
+        var turn = OwnWork.of(run.image()).turnOf(member);
+        turn.ifPresent(progress ->
+                run.found(
+                        Severity.WARNING,
+                        member,
+                        Phrase.of("ownwork.health.turn", member),
+                        Phrase.of(
+                                "ownwork.health.evidence",
+                                progress.headline(run.image().takenAt()),
+                                progress.since(),
+                                progress.holder()),
+                        waitForRun()));
+        return turn.isPresent();
+    }
+
+    static Remedy waitForRun() {
+        return new Remedy(
+                Phrase.of("ownwork.health.advice"),
+                Phrase.of("ownwork.health.show"),
+                new Remedy.Step.Open(Remedy.Page.ROLLING));
+    }
+}
