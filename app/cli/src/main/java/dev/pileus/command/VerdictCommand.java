@@ -1,6 +1,6 @@
 package dev.pileus.command;
 
-import dev.pileus.model.forecast.maintenance.Forecaster;
+import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.model.hosts.services.HostInquiry;
 import dev.pileus.model.hosts.services.ServiceAnswer;
 import dev.pileus.model.members.maintenance.VerdictBriefings;
@@ -34,9 +34,9 @@ final class VerdictCommand extends ConsoleCommand {
             var informed =
                     HostInquiry.inform(
                             cluster.hosts(invocation), image, List.of(member), invocation.clock());
-            var assessment = Forecaster.INSTANCE.reboot(informed, member);
-            var verdict = assessment.verdict();
-            var briefing = VerdictBriefings.of(assessment, informed, invocation.messages());
+            var verdict = MemberVerdict.of(informed, member);
+            
+            var briefing = VerdictBriefings.of(verdict, informed, invocation.messages());
             invocation.println(briefing.head().sentences());
             BriefingText.lines(briefing, invocation).forEach(invocation::println);
             if (verdict.services().values().stream()

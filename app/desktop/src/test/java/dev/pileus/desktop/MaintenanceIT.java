@@ -8,7 +8,7 @@ import dev.pileus.desktop.base.FxThread;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.forecast.Destination;
 import dev.pileus.model.forecast.EvacuationMode;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.testkit.DefaultRun;
 import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;
@@ -88,7 +88,7 @@ class MaintenanceIT {
             var planned =
                     targets(
                             window.image(),
-                            EvacuationPlan.of(window.image(), member, EvacuationMode.AUTOMATIC));
+                            EvacuationForecast.of(window.image(), member, EvacuationMode.AUTOMATIC));
 
             hold("#card-" + member, window);
             robot.moveTo(window.middleOf(TRAY));
@@ -209,7 +209,7 @@ class MaintenanceIT {
     }
 
     /// Where every instance will be: planned targets over present places.
-    private static Map<String, String> targets(ClusterImage image, EvacuationPlan plan) {
+    private static Map<String, String> targets(ClusterImage image, EvacuationForecast plan) {
         var targets = locations(image);
         for (var one : plan.instances()) {
             if (one.destination() instanceof Destination.MovesTo(var target)) {

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.shell.Pill;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.forecast.maintenance.SafeToReboot;
-import dev.pileus.model.forecast.maintenance.SafeToReboot.Answer;
+import dev.pileus.model.forecast.maintenance.MemberVerdict;
+import dev.pileus.model.forecast.maintenance.MemberVerdict.Answer;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.time.Duration;
@@ -89,7 +89,7 @@ final class OutageWatch implements AutoCloseable {
     }
 
     static boolean isSafe(ClusterImage image, String member) {
-        var answer = SafeToReboot.verdict(image, member).answer();
+        var answer = MemberVerdict.of(image, member).answer();
         return answer == Answer.NOW || answer == Answer.AFTER_EVACUATION;
     }
 

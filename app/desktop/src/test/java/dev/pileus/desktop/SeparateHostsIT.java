@@ -12,8 +12,8 @@ import dev.pileus.model.cluster.live.FreshImage;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.connections.SavedConnection;
-import dev.pileus.model.forecast.maintenance.SafeToReboot;
-import dev.pileus.model.forecast.maintenance.SafeToReboot.Answer;
+import dev.pileus.model.forecast.maintenance.MemberVerdict;
+import dev.pileus.model.forecast.maintenance.MemberVerdict.Answer;
 import dev.pileus.model.health.checks.HealthChecks;
 import dev.pileus.testkit.BareHost;
 import dev.pileus.testkit.InIsolatedNetwork;
@@ -117,7 +117,7 @@ class SeparateHostsIT {
                 window.awaitImage(
                         "the evacuation",
                         PATIENCE,
-                        image -> SafeToReboot.verdict(image, "srv-b").answer() == Answer.WAIT);
+                        image -> MemberVerdict.of(image, "srv-b").answer() == Answer.WAIT);
                 source.powerOff();
                 var watch = new OutageWatch(window, "srv-b");
                 try (watch) {

@@ -3,8 +3,8 @@ package dev.pileus.desktop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.cluster.Entity;
-import dev.pileus.model.forecast.maintenance.SafeToReboot;
-import dev.pileus.model.forecast.maintenance.SafeToReboot.Answer;
+import dev.pileus.model.forecast.maintenance.MemberVerdict;
+import dev.pileus.model.forecast.maintenance.MemberVerdict.Answer;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.OwnCluster;
 import dev.pileus.testkit.RealIncus;
@@ -65,6 +65,6 @@ class WaitingRestoreIT {
         window.awaitImage(
                 "the verdict " + answer,
                 PATIENCE,
-                image -> SafeToReboot.verdict(image, "m3").answer() == answer);
+                image -> MemberVerdict.of(image, "m3").answer() == answer);
     }
 }

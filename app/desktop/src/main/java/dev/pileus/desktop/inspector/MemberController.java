@@ -1,5 +1,6 @@
 package dev.pileus.desktop.inspector;
 
+import dev.pileus.model.members.Replacements;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.base.LatestTask;
@@ -124,7 +125,7 @@ final class MemberController {
         showFailure(member, image);
         // Replace takes the place of Edit, so that Remove keeps its button.
         offers.keepInMenu(action ->
-                ClusterChecks.offersReplacement(image, member.name())
+                Replacements.isOffered(image, member.name())
                         && action.id().equals("member.edit"));
         offers.offer(new Entity.Member(member.name()));
         busy = !MemberOperations.unfinished(image, member.name()).isEmpty();

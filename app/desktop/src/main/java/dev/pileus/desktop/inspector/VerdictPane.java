@@ -1,12 +1,12 @@
 package dev.pileus.desktop.inspector;
 
+import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.change.BriefingPane;
 import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.change.Briefing;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.forecast.maintenance.Forecaster;
 import dev.pileus.model.forecast.status.VerdictRow;
 import dev.pileus.model.members.maintenance.VerdictBriefings;
 import dev.pileus.model.text.Messages;
@@ -87,11 +87,11 @@ final class VerdictPane {
     record Verdict(Briefing briefing, boolean isYes, boolean asksHosts) {
         /// Computes the answer; too slow for the FX thread.
         static Verdict of(ClusterImage image, String member, Messages messages) {
-            var assessment = Forecaster.INSTANCE.reboot(image, member);
+            var verdict = MemberVerdict.of(image, member);
             return new Verdict(
-                    VerdictBriefings.of(assessment, image, messages),
-                    VerdictRow.isYes(assessment.verdict()),
-                    !assessment.verdict().services().isEmpty());
+                    VerdictBriefings.of(verdict, image, messages),
+                    VerdictRow.isYes(verdict),
+                    !verdict.services().isEmpty());
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.pileus.desktop.join;
 
+import dev.pileus.model.members.Replacements;
 import dev.pileus.api.JoinToken;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.cluster.ClusterStatus;
@@ -184,7 +185,7 @@ public final class JoinActions {
 
     private boolean isReplaceable(Subject entity) {
         return entity instanceof Entity.Member(var name)
-                && ClusterChecks.offersReplacement(context.image(), name);
+                && Replacements.isOffered(context.image(), name);
     }
 
     private void replace(String member) {

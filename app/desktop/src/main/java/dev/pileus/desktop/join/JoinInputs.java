@@ -1,5 +1,6 @@
 package dev.pileus.desktop.join;
 
+import dev.pileus.model.members.Replacements;
 import dev.pileus.api.MemberConfigKey;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.cluster.ClusterImage;
@@ -102,7 +103,7 @@ final class JoinInputs {
         return image.member(wanted)
                 .map(taken ->
                         Phrase.of(
-                                ClusterChecks.offersReplacement(image, wanted)
+                                Replacements.isOffered(image, wanted)
                                         ? "join.name.dead"
                                         : "join.name.taken",
                                 taken.name()));

@@ -7,9 +7,9 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.forecast.Destination;
 import dev.pileus.model.forecast.InstanceForecast;
 import dev.pileus.model.forecast.UserImpact;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
-import dev.pileus.model.forecast.maintenance.RestorePlan;
+import dev.pileus.model.forecast.maintenance.RestoreForecast;
 import dev.pileus.model.forecast.start.StartRisk;
 import dev.pileus.model.forecast.status.CautionTexts;
 import dev.pileus.model.forecast.status.QuorumTexts;
@@ -44,39 +44,39 @@ public final class Forecasts {
     }
 
     /// Summarizes an evacuation and its effect on the quorum, or gives its first obstacle.
-    public DragForecast evacuation(MaintenanceForecast<EvacuationPlan> forecast) {
-        var plan = forecast.plan();
-        if (!plan.canRun()) {
-            var why = messages.text(CautionTexts.obstacle(plan.obstacles().getFirst()));
+    public DragForecast evacuation(EvacuationForecast forecast) {
+        
+        if (!forecast.canRun()) {
+            var why = messages.text(CautionTexts.obstacle(forecast.obstacles().getFirst()));
             return new DragForecast(why, "", Tone.DANGER, Map.of());
         }
-        var quorum = QuorumTexts.of(plan.member(), plan.quorum());
+        var quorum = QuorumTexts.of(forecast.member(), forecast.quorum());
         var verdict = startRisk(forecast).filter(_ -> quorum.tone() != Tone.DANGER).orElse(quorum);
         return new DragForecast(
-                sentence(plan), messages.text(verdict.headline()), verdict.tone(), plan.arrivals());
+                sentence(forecast), messages.text(verdict.headline()), verdict.tone(), forecast.arrivals());
     }
 
     /// Summarizes a restore, or gives its first obstacle.
-    public DragForecast restore(MaintenanceForecast<RestorePlan> forecast) {
-        var plan = forecast.plan();
-        if (!plan.canRun()) {
-            var why = messages.text(CautionTexts.obstacle(plan.obstacles().getFirst()));
+    public DragForecast restore(RestoreForecast forecast) {
+        
+        if (!forecast.canRun()) {
+            var why = messages.text(CautionTexts.obstacle(forecast.obstacles().getFirst()));
             return new DragForecast(why, "", Tone.DANGER, Map.of());
         }
         var risk = startRisk(forecast);
         return new DragForecast(
                 messages.text(
                         "plan.drop.restore",
-                        plan.member(),
-                        plan.returning().size(),
-                        plan.starting().size()),
+                        forecast.member(),
+                        forecast.returning().size(),
+                        forecast.starting().size()),
                 risk.map(one -> messages.text(one.headline())).orElse(""),
                 risk.map(Remark::tone).orElse(Tone.OK),
                 Map.of());
     }
 
     /// Returns the surest failure of a copy or a start; unread figures are left to the dialog.
-    private static Optional<Remark> startRisk(MaintenanceForecast<?> forecast) {
+    private static Optional<Remark> startRisk(MaintenanceForecast forecast) {
         return forecast.failures().stream()
                 .filter(risk -> risk.cause().likelihood() != StartRisk.Likelihood.UNREAD)
                 .findFirst()
@@ -95,7 +95,7 @@ public final class Forecasts {
                 unasked.isEmpty()
                         ? plan.verdicts().getFirst()
                         : Remark.caution("members.remove.ceph.later");
-        var evacuation = plan.removal().evacuation();
+        var evacuation = plan.forecast().evacuation();
         var sentences = new ArrayList<Phrase>();
         sentences.add(plan.text("drop"));
         evacuation
@@ -108,29 +108,29 @@ public final class Forecasts {
                 messages.text(new Phrase.Joined(" ", sentences)),
                 messages.text(verdict.headline()),
                 verdict.tone(),
-                evacuation.<Map<String, Integer>>map(EvacuationPlan::arrivals).orElse(Map.of()));
+                evacuation.<Map<String, Integer>>map(EvacuationForecast::arrivals).orElse(Map.of()));
     }
 
-    private String sentence(EvacuationPlan plan) {
-        if (plan.instances().isEmpty()) {
-            return messages.text("plan.drop.empty", plan.member());
+    private String sentence(EvacuationForecast forecast) {
+        if (forecast.instances().isEmpty()) {
+            return messages.text("plan.drop.empty", forecast.member());
         }
-        var refusal = plan.instances().stream().filter(Forecasts::endsEvacuation).findFirst();
+        var refusal = forecast.instances().stream().filter(Forecasts::endsEvacuation).findFirst();
         if (refusal.isPresent()) {
             return messages.text(
-                    "placement.drop.fails", plan.member(), refusal.get().key().title());
+                    "placement.drop.fails", forecast.member(), refusal.get().key().title());
         }
         var nowhere =
-                plan.instances().stream()
+                forecast.instances().stream()
                         .filter(one -> one.destination() instanceof Destination.NoMemberFits)
                         .count();
 
-        var rest = nowhere > 0 ? messages.text("plan.drop.nowhere", nowhere) : interruptions(plan);
-        return messages.text("plan.drop.evacuate", plan.member(), moves(plan.instances()), rest);
+        var rest = nowhere > 0 ? messages.text("plan.drop.nowhere", nowhere) : interruptions(forecast);
+        return messages.text("plan.drop.evacuate", forecast.member(), moves(forecast.instances()), rest);
     }
 
-    private String interruptions(EvacuationPlan plan) {
-        var impacts = plan.instances().stream().map(InstanceForecast::meanwhile).toList();
+    private String interruptions(EvacuationForecast forecast) {
+        var impacts = forecast.instances().stream().map(InstanceForecast::meanwhile).toList();
         int restarted = Collections.frequency(impacts, UserImpact.RESTARTS);
         int stopped =
                 Collections.frequency(impacts, UserImpact.STOPPED_UNTIL_RESTORE)
@@ -190,8 +190,8 @@ public final class Forecasts {
 
     /// Returns the number of evacuated instances per target member, e.g. `2 → m1, 1 → m3`; empty
     /// when none moves.
-    private String arrows(EvacuationPlan plan) {
-        return arrows(targets(plan.instances()));
+    private String arrows(EvacuationForecast forecast) {
+        return arrows(targets(forecast.instances()));
     }
 
     private String arrows(Map<String, Integer> targets) {

@@ -12,10 +12,9 @@ import dev.pileus.model.cluster.operations.OperationWork;
 import dev.pileus.model.cluster.operations.RunningOperation;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.RestoreMode;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
-import dev.pileus.model.forecast.maintenance.Forecaster;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
-import dev.pileus.model.forecast.maintenance.RestorePlan;
+import dev.pileus.model.forecast.maintenance.RestoreForecast;
 import dev.pileus.model.forecast.status.InstanceTexts;
 import dev.pileus.model.members.MemberRequest;
 import dev.pileus.model.text.Phrase;
@@ -39,7 +38,7 @@ public final class Maintenance {
 
     void evacuate(String member) {
         var modes =
-                EvacuationPlan.modesOf(context.image()).stream()
+                EvacuationForecast.modesOf(context.image()).stream()
                         .map(mode ->
                                 new Proposal.Variant(
                                         modeTitle(mode), new MemberRequest.Evacuate(member, mode)));
@@ -58,7 +57,7 @@ public final class Maintenance {
     /// @param domain the member's new failure domain; empty to keep the current one
     void restore(String member, String domain) {
         var modes =
-                RestorePlan.modesOf(context.image()).stream()
+                RestoreForecast.modesOf(context.image()).stream()
                         .map(mode ->
                                 new Proposal.Variant(
                                         modeTitle(mode),
@@ -81,7 +80,7 @@ public final class Maintenance {
                                 new MemberRequest.Evacuate(member, EvacuationMode.AUTOMATIC), image)
                         .orElseGet(() ->
                                 forecasts.evacuation(
-                                        Forecaster.INSTANCE.evacuation(
+                                        EvacuationForecast.of(
                                                 image,
                                                 member,
                                                 EvacuationMode.AUTOMATIC,
@@ -123,8 +122,8 @@ public final class Maintenance {
         return new Forecasts(context.shell().messages().get());
     }
 
-    private MaintenanceForecast<RestorePlan> returning(String member, RestoreMode mode) {
-        return Forecaster.INSTANCE.restore(context.image(), member, mode, context.remote());
+    private RestoreForecast returning(String member, RestoreMode mode) {
+        return RestoreForecast.of(context.image(), member, mode, context.remote());
     }
 
     /// Returns the progress of running evacuations and restores, by member name.

@@ -6,7 +6,7 @@ import dev.pileus.desktop.content.Fact;
 import dev.pileus.desktop.content.PlainPage;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.forecast.status.ImageTexts;
+import dev.pileus.model.cluster.ImageTexts;
 import dev.pileus.model.resources.ResourceKinds;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;

@@ -8,7 +8,7 @@ import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.Note;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.status.DatabaseClients;
 import dev.pileus.model.forecast.status.InstanceTexts;
 import dev.pileus.model.forecast.status.States;
@@ -60,7 +60,7 @@ record JobPage(JobInputs inputs, Messages messages, Lifetime lifetime) {
                                 RollingNodes.select(
                                         "rolling-mode",
                                         inputs.mode,
-                                        EvacuationPlan.modesOf(image),
+                                        EvacuationForecast.modesOf(image),
                                         one ->
                                                 messages.text(
                                                         "plan.mode." + InstanceTexts.word(one)),

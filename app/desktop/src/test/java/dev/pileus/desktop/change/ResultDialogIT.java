@@ -18,7 +18,7 @@ import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.StockCommands;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.instances.PowerChange;
 import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.text.Language;
@@ -42,8 +42,8 @@ class ResultDialogIT {
     private final ClusterImage image = SampleCluster.image();
     private final PlanWindow window = new PlanWindow(image);
     private final PlannedChange plan =
-            new MaintenancePlan(
-                    EvacuationPlan.of(image, "node1", EvacuationMode.AUTOMATIC),
+            MaintenancePlan.of(
+                    EvacuationForecast.of(image, "node1", EvacuationMode.AUTOMATIC),
                     new StockCommands(Product.INCUS, ""));
 
     @AfterEach

@@ -2,6 +2,8 @@ package dev.pileus.desktop.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.members.ServiceWarnings;
+import dev.pileus.model.forecast.maintenance.MemberData;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
 import dev.pileus.api.Product;
@@ -19,12 +21,12 @@ import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.forecast.VolumeMove;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.RemovalForecast;
 import dev.pileus.model.instances.move.InstanceMove;
 import dev.pileus.model.members.CephRemovalPlan;
 import dev.pileus.model.members.MaintenancePlan;
-import dev.pileus.model.members.MemberRemoval;
+import dev.pileus.model.members.RemovalPlan;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Phrase;
 import java.time.Instant;
@@ -57,18 +59,15 @@ class MemberPlansIT {
     }
 
     private PlannedChange evacuation(String member) {
-        return new MaintenancePlan(
-                EvacuationPlan.of(image, member, EvacuationMode.AUTOMATIC), COMMANDS);
+        return MaintenancePlan.of(
+                EvacuationForecast.of(image, member, EvacuationMode.AUTOMATIC), COMMANDS);
     }
 
-    private MemberRemoval removal(String member, StorageVolume... volumes) {
-        return new MemberRemoval(
-                RemovalForecast.of(image, member, ""),
-                VolumeMove.of(image, member, Map.of("default", List.of(volumes))),
-                true,
-                List.of("debian/12"),
-                true,
-                COMMANDS);
+    private RemovalPlan removal(String member, StorageVolume... volumes) {
+        var plain = RemovalForecast.of(image, member, Optional.of(Map.of("default", List.of(volumes))), "");
+        var forecast = new RemovalForecast(member, plain.answers(), plain.evacuation(), plain.staying(), plain.lost(), plain.rescuable(),
+                new MemberData(plain.data().volumes(), true, List.of("debian/12"), true), plain.isContact(), plain.votes(), plain.obstacles(), plain.dependencies());
+        return new RemovalPlan(forecast, COMMANDS, new CephRemovalPlan.None(), false, ServiceWarnings.NONE);
     }
 
     private static StorageVolume volume(String name, String location, String... users) {
@@ -108,8 +107,8 @@ class MemberPlansIT {
                         Map.of("security.protection.start", "true"));
         var faulty = SampleCluster.with(List.of(Json.mapper().convertValue(db, Instance.class)));
         show(
-                new MaintenancePlan(
-                        EvacuationPlan.of(faulty, "node3", EvacuationMode.AUTOMATIC), COMMANDS));
+                MaintenancePlan.of(
+                        EvacuationForecast.of(faulty, "node3", EvacuationMode.AUTOMATIC), COMMANDS));
         window.photograph("plan-start-risks");
         assertThat(window.says("db stays stopped")).isTrue();
         assertThat(window.says("db may stay stopped")).isTrue();
@@ -146,7 +145,7 @@ class MemberPlansIT {
                             throw new AssertionError("Showing a plan asks no service");
                         });
         window.open(
-                MemberRemoval.of(
+                RemovalPlan.of(
                         SampleCluster.withCeph()
                                 .withInstances(
                                         List.of(SampleCluster.instance("web", "node5", true))),

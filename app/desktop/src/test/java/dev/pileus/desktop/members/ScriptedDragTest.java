@@ -3,8 +3,7 @@ package dev.pileus.desktop.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.desktop.SampleCluster;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
-import dev.pileus.model.forecast.maintenance.ReleasedForecasts;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
@@ -39,8 +38,7 @@ class ScriptedDragTest {
         assertThat(
                         forecasts
                                 .evacuation(
-                                        ReleasedForecasts.decode(
-                                                EvacuationPlan.under(image, "node3", scriptlet)))
+                                        EvacuationForecast.under(image, "node3", scriptlet))
                                 .toString())
                 .contains(sentence);
     }

@@ -35,6 +35,13 @@ public record InstanceForecast(
         return new InstanceKey(project, instance);
     }
 
+    /// Returns whether the instance moves to another member, even one that cannot be predicted.
+    public boolean leaves() {
+        return destination instanceof Destination.NotPredictable(var cause)
+                ? cause != Destination.Cause.POOL_KIND
+                : !destination.targets().isEmpty();
+    }
+
     public InstanceForecast deleted() {
         return new InstanceForecast(
                 project,

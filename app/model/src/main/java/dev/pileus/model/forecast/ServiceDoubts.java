@@ -27,7 +27,7 @@ public final class ServiceDoubts {
                 .toList();
     }
 
-    public static List<Doubt> of(
+    private static List<Doubt> of(
             Map<HostService, ServiceAnswer> answers, List<String> inManagedCeph) {
         return answers.entrySet().stream()
                 .filter(entry -> !entry.getValue().isYes())

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 /// The result of an evacuation or restore, with a headline that is translated throughout.
 record MaintenanceAttempt(PlanResult result, Remark headline) {
     static MaintenanceAttempt run(
-            StepContext context, MaintenanceForecast<?> forecast, Consumer<Phrase> progress) {
+            StepContext context, MaintenanceForecast forecast, Consumer<Phrase> progress) {
         var report =
                 new MaintenanceRunner(context, forecast, MaintenanceRunner.IDLE_TIMEOUT, progress)
                         .run();
@@ -31,12 +31,12 @@ record MaintenanceAttempt(PlanResult result, Remark headline) {
     /// Returns a completed attempt with the instances as the read-back has last judged them.
     MaintenanceAttempt with(Map<InstanceKey, Optional<Judgement>> judged) {
         var instances = new ArrayList<PlanResult.InstanceResult>();
-        for (var goal : InstanceGoal.predicted(result.plan())) {
+        for (var goal : InstanceGoal.predicted(result.forecast())) {
             if (judged.containsKey(goal.key())) {
                 instances.add(PlanCheck.released(goal.key(), judged.get(goal.key())));
             }
         }
-        var full = new PlanResult(result.plan(), result.ending(), instances);
+        var full = new PlanResult(result.forecast(), result.ending(), instances);
         return new MaintenanceAttempt(full, OutcomeTexts.headline(full));
     }
 

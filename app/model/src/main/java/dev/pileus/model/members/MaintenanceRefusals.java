@@ -11,17 +11,17 @@ import java.util.Optional;
 
 /// Finds the reason why an evacuation or a restore is certain to fail. Reads the same facts as
 /// Health, but not its findings, so a mute has no effect here.
-public final class MaintenanceRefusals {
+final class MaintenanceRefusals {
     private MaintenanceRefusals() {}
 
-    public static Optional<Remark> of(MaintenanceForecast<?> forecast, ClusterImage image) {
+    static Optional<Remark> of(MaintenanceForecast forecast, ClusterImage image) {
         for (var risk : forecast.failuresWithReturn(image)) {
             if (risk.isRefusal()) {
                 return Optional.of(risk.remark());
             }
         }
-        for (var caution : forecast.plan().cautions()) {
-            var remark = CautionTexts.remark(forecast.plan().member(), caution);
+        for (var caution : forecast.cautions()) {
+            var remark = CautionTexts.remark(forecast.member(), caution);
             // A missing target is a danger only on the servers that fail for it.
             if (caution instanceof Caution.NoTarget && remark.orElseThrow().tone() == Tone.DANGER) {
                 var headline = remark.orElseThrow().headline();

@@ -10,11 +10,10 @@ import dev.pileus.model.forecast.InstanceForecast;
 import dev.pileus.model.forecast.PlanStep;
 import dev.pileus.model.forecast.Quorum.MemberCount;
 import dev.pileus.model.forecast.UserImpact;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
-import dev.pileus.model.forecast.maintenance.Plan;
-import dev.pileus.model.forecast.maintenance.RestorePlan;
-import dev.pileus.model.forecast.maintenance.RestorePlan.ReturnForecast;
+import dev.pileus.model.forecast.maintenance.RestoreForecast;
+import dev.pileus.model.forecast.maintenance.RestoreForecast.ReturnForecast;
 import dev.pileus.model.forecast.start.StartRisk;
 import dev.pileus.model.forecast.status.CautionTexts;
 import dev.pileus.model.forecast.status.InstanceTexts;
@@ -40,33 +39,33 @@ public final class MaintenanceTexts {
         this.messages = messages;
     }
 
-    PlanSheet of(MaintenanceForecast<?> forecast) {
-        return switch (forecast.plan()) {
-            case EvacuationPlan evacuation -> evacuation(evacuation, forecast);
-            case RestorePlan restore -> restore(restore, forecast);
+    PlanSheet of(MaintenanceForecast forecast) {
+        return switch (forecast) {
+            case EvacuationForecast evacuation -> evacuation(evacuation);
+            case RestoreForecast restore -> restore(restore);
         };
     }
 
-    private PlanSheet evacuation(EvacuationPlan plan, MaintenanceForecast<?> forecast) {
-        var member = plan.member();
-        var leaving = plan.instances().stream().filter(one -> leaves(one.destination())).count();
+    private PlanSheet evacuation(EvacuationForecast forecast) {
+        var member = forecast.member();
+        var leaving = forecast.instances().stream().filter(one -> leaves(one.destination())).count();
         var deleted =
-                plan.instances().stream()
+                forecast.instances().stream()
                         .filter(one -> one.destination() instanceof Destination.Deleted)
                         .count();
         return new PlanSheet(
                 messages.text("plan.evacuate.title", member),
-                seesInstances(plan.obstacles())
+                seesInstances(forecast.obstacles())
                         ? messages.text("plan.evacuate.subtitle", member, leaving, deleted)
                         : "",
-                verdicts(plan),
+                verdicts(forecast),
                 heads("plan.goesTo"),
-                rows(plan),
-                seesInstances(plan.obstacles()) ? messages.text("plan.none", member) : "",
-                after(plan),
+                rows(forecast),
+                seesInstances(forecast.obstacles()) ? messages.text("plan.none", member) : "",
+                after(forecast),
                 remarks(forecast),
-                commands(plan),
-                approval("plan.evacuate", plan));
+                commands(forecast),
+                approval("plan.evacuate", forecast));
     }
 
     /// Returns whether the plan knows all instances; false if access is restricted or data is
@@ -77,40 +76,40 @@ public final class MaintenanceTexts {
                         one instanceof Obstacle.Restricted || one instanceof Obstacle.Unknown);
     }
 
-    private PlanSheet restore(RestorePlan plan, MaintenanceForecast<?> forecast) {
-        var member = plan.member();
+    private PlanSheet restore(RestoreForecast forecast) {
+        var member = forecast.member();
         var risks = forecast.failures();
         var rows =
                 Stream.concat(
-                                plan.returning().stream().map(this::row),
-                                plan.starting().stream()
+                                forecast.returning().stream().map(this::row),
+                                forecast.starting().stream()
                                         .map(one -> startingRow(member, one, risks)))
                         .toList();
         return new PlanSheet(
                 messages.text("plan.restore.title", member),
-                messages.text("plan.restore.subtitle", member, plan.returning().size()),
+                messages.text("plan.restore.subtitle", member, forecast.returning().size()),
                 List.of(),
                 heads("plan.comesFrom"),
                 rows,
                 messages.text("plan.noneBack", member),
-                after(member, plan.counts()),
+                after(member, forecast.counts()),
                 remarks(forecast),
-                commands(plan),
-                approval("plan.restore", plan));
+                commands(forecast),
+                approval("plan.restore", forecast));
     }
 
-    private PlanSheet.Approval approval(String title, Plan plan) {
-        var deleted = acknowledgement(plan);
+    private PlanSheet.Approval approval(String title, MaintenanceForecast forecast) {
+        var deleted = acknowledgement(forecast);
         return new PlanSheet.Approval(
                 messages.text(title),
-                plan.canRun(),
+                forecast.canRun(),
                 deleted.isPresent(),
                 deleted.map(messages::text).orElse(""));
     }
 
     /// Returns the statement that the user must confirm if the plan deletes instances.
-    public static Optional<Phrase> acknowledgement(Plan plan) {
-        return deleted(plan)
+    public static Optional<Phrase> acknowledgement(MaintenanceForecast forecast) {
+        return deleted(forecast)
                 .map(lost ->
                         Phrase.of(
                                 "plan.acknowledge.deleted",
@@ -121,8 +120,8 @@ public final class MaintenanceTexts {
     }
 
     /// The instances that the server deletes when they stop.
-    static Optional<List<InstanceKey>> deleted(Plan plan) {
-        return plan.cautions().stream()
+    static Optional<List<InstanceKey>> deleted(MaintenanceForecast forecast) {
+        return forecast.cautions().stream()
                 .filter(Caution.Deleted.class::isInstance)
                 .map(Caution.Deleted.class::cast)
                 .map(Caution.Deleted::instances)
@@ -136,8 +135,8 @@ public final class MaintenanceTexts {
     }
 
     /// Returns one row per instance, with its action and destination.
-    List<PlanSheet.Row> rows(EvacuationPlan plan) {
-        return plan.instances().stream().map(one -> row(plan.member(), one)).toList();
+    List<PlanSheet.Row> rows(EvacuationForecast forecast) {
+        return forecast.instances().stream().map(one -> row(forecast.member(), one)).toList();
     }
 
     private PlanSheet.Row row(String member, InstanceForecast one) {
@@ -211,13 +210,13 @@ public final class MaintenanceTexts {
 
     /// Describes the members' instance counts after the evacuation, with the number of instances
     /// whose target cannot be predicted.
-    private String after(EvacuationPlan plan) {
-        var known = after(plan.member(), plan.counts());
+    private String after(EvacuationForecast forecast) {
+        var known = after(forecast.member(), forecast.counts());
         var deleted =
-                plan.instances().stream()
+                forecast.instances().stream()
                         .filter(one -> one.meanwhile() == UserImpact.DELETED)
                         .count();
-        long unplaced = -plan.counts().stream().mapToInt(MemberCount::change).sum() - deleted;
+        long unplaced = -forecast.counts().stream().mapToInt(MemberCount::change).sum() - deleted;
         return unplaced > 0 ? messages.text("plan.afterUnplaced", known, unplaced) : known;
     }
 
@@ -243,30 +242,30 @@ public final class MaintenanceTexts {
                 : messages.text("plan.afterMember", count.member(), count.after());
     }
 
-    private static List<Remark> remarks(MaintenanceForecast<?> forecast) {
-        return Stream.concat(obstacles(forecast.plan()).stream(), cautions(forecast).stream())
+    private static List<Remark> remarks(MaintenanceForecast forecast) {
+        return Stream.concat(obstacles(forecast).stream(), cautions(forecast).stream())
                 .toList();
     }
 
     /// Returns the effect of an evacuation on the quorum; a restore has none.
-    static List<Remark> verdicts(Plan plan) {
-        return plan instanceof EvacuationPlan evacuation && plan.canRun()
-                ? List.of(QuorumTexts.of(plan.member(), evacuation.quorum()))
+    static List<Remark> verdicts(MaintenanceForecast forecast) {
+        return forecast instanceof EvacuationForecast evacuation && forecast.canRun()
+                ? List.of(QuorumTexts.of(forecast.member(), evacuation.quorum()))
                 : List.of();
     }
 
-    static List<Remark> obstacles(Plan plan) {
-        return plan.obstacles().stream()
+    static List<Remark> obstacles(MaintenanceForecast forecast) {
+        return forecast.obstacles().stream()
                 .map(obstacle -> new Remark(Tone.DANGER, CautionTexts.obstacle(obstacle)))
                 .toList();
     }
 
     /// Returns the warnings to show before the user confirms the plan.
-    static List<Remark> cautions(MaintenanceForecast<?> forecast) {
+    static List<Remark> cautions(MaintenanceForecast forecast) {
         var remarks = new ArrayList<Remark>();
         forecast.risks().forEach(risk -> remarks.add(risk.remark()));
-        for (var caution : forecast.plan().cautions()) {
-            CautionTexts.remark(forecast.plan().member(), caution).ifPresent(remarks::add);
+        for (var caution : forecast.cautions()) {
+            CautionTexts.remark(forecast.member(), caution).ifPresent(remarks::add);
         }
         forecast.moves().forEach(move -> remarks.add(move.remark()));
         remarks.addAll(ShutdownLimit.remarks(forecast.shutdowns()));
@@ -274,8 +273,10 @@ public final class MaintenanceTexts {
         return List.copyOf(remarks);
     }
 
-    private static String commands(Plan plan) {
-        return plan.steps().stream().map(PlanStep::command).collect(Collectors.joining("\n"));
+    
+
+    private static String commands(MaintenanceForecast forecast) {
+        return forecast.steps().stream().map(PlanStep::command).collect(Collectors.joining("\n"));
     }
 
     private static Phrase meanwhile(UserImpact impact) {

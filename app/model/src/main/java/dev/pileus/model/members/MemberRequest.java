@@ -15,7 +15,6 @@ import dev.pileus.model.definitions.VolumeListing;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.forecast.RestoreMode;
-import dev.pileus.model.forecast.maintenance.Forecaster;
 import dev.pileus.model.instances.move.ReplicaReadiness;
 import dev.pileus.model.members.maintenance.DisplacedInstances;
 import java.util.ArrayList;
@@ -62,11 +61,7 @@ public sealed interface MemberRequest extends PlanRequest {
         @Override
         public PlannedChange draft(PlanFacts facts) {
             var image = ReplicaReadiness.inform(facts);
-            var plan = MemberMaintenance.evacuation(image, member, mode, facts.commands());
-            return MaintenanceRefusals.of(plan.forecast(), image)
-                    .filter(_ -> plan.obstacles().isEmpty())
-                    .map(reason -> RefusedPlan.of(plan, reason))
-                    .orElseGet(() -> HostServicePlan.evacuation(plan, image, member));
+            return MaintenancePlan.evacuation(image, member, mode, facts.commands()).orRefused(image);
         }
 
         @Override
@@ -98,11 +93,7 @@ public sealed interface MemberRequest extends PlanRequest {
         @Override
         public PlannedChange draft(PlanFacts facts) {
             var image = ReplicaReadiness.inform(facts);
-            var forecast = Forecaster.INSTANCE.restore(image, member, mode, facts.remote());
-            var plan = new MemberMaintenance(forecast, facts.commands(), domain, false);
-            return MaintenanceRefusals.of(forecast, image)
-                    .map(reason -> RefusedPlan.of(plan, reason))
-                    .orElse(plan);
+            return MaintenancePlan.restore(image, member, mode, domain, facts.commands()).orRefused(image);
         }
 
         @Override
@@ -143,8 +134,7 @@ public sealed interface MemberRequest extends PlanRequest {
             var volumes = facts.find(new VolumeListing.All()).orElse(Optional.empty());
             var ceph =
                     facts.find(new CephRemovalCheck(member)).orElseGet(CephRemovalPlan.None::new);
-            return HostServicePlan.removal(
-                    RemovalPlan.of(image, member, volumes, facts.commands(), ceph), image, member);
+            return RemovalPlan.of(image, member, volumes, facts.commands(), ceph);
         }
 
         /// Returns the removal as if the member had no custom volumes, for the preview of a drag.

@@ -11,7 +11,7 @@ import java.util.Map;
 /// read at different times, so a newer reading can show an earlier stage. Not thread-safe.
 public final class ObservedStates {
     private static final List<State> ORDER =
-            Arrays.stream(Stage.values()).map(MemberMaintenance::state).toList();
+            Arrays.stream(Stage.values()).map(MaintenancePlan::state).toList();
 
     private final Map<Object, State> furthest = new LinkedHashMap<>();
 

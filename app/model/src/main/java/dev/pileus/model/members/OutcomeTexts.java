@@ -1,10 +1,10 @@
 package dev.pileus.model.members;
 
+import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
 import dev.pileus.client.Failure;
 import dev.pileus.model.forecast.InstanceForecast;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
-import dev.pileus.model.forecast.maintenance.Plan;
-import dev.pileus.model.forecast.maintenance.RestorePlan;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
+import dev.pileus.model.forecast.maintenance.RestoreForecast;
 import dev.pileus.model.forecast.status.InstanceTexts;
 import dev.pileus.model.members.maintenance.PlanResult;
 import dev.pileus.model.members.maintenance.PlanResult.Ending;
@@ -32,9 +32,9 @@ public final class OutcomeTexts {
 
     /// Formats the result of an evacuation with a caution that Ceph may still need the member. It
     /// is never shown as a plain success, since the next action is often to switch the host off.
-    static Remark withCeph(Remark completed, Plan plan) {
+    static Remark withCeph(Remark completed, MaintenanceForecast forecast) {
         return new Remark(
-                Tone.CAUTION, completed.sentences(), Phrase.of("plan.result.ceph", plan.member()));
+                Tone.CAUTION, completed.sentences(), Phrase.of("plan.result.ceph", forecast.member()));
     }
 
     /// Returns how the instances differ from the plan, the most serious difference first.
@@ -82,7 +82,7 @@ public final class OutcomeTexts {
     }
 
     public static Remark headline(PlanResult result) {
-        var member = result.plan().member();
+        var member = result.forecast().member();
         return switch (result.ending()) {
             case Ending.Done() -> done(result);
             case Ending.Failed(var request, var words) ->
@@ -115,21 +115,21 @@ public final class OutcomeTexts {
     private static long changed(PlanResult result) {
         return result.instances().stream()
                 .filter(one -> one.verdict() != InstanceResult.Verdict.GONE)
-                .filter(one -> isChanged(result.plan(), one))
+                .filter(one -> isChanged(result.forecast(), one))
                 .count();
     }
 
-    private static boolean isChanged(Plan plan, InstanceResult one) {
-        boolean here = one.location().equals(plan.member());
-        return switch (plan) {
-            case EvacuationPlan evacuation ->
+    private static boolean isChanged(MaintenanceForecast forecast, InstanceResult one) {
+        boolean here = one.location().equals(forecast.member());
+        return switch (forecast) {
+            case EvacuationForecast evacuation ->
                     !here
                             || (!one.running()
                                     && evacuation
                                             .forecast(one.instance())
                                             .filter(InstanceForecast::running)
                                             .isPresent());
-            case RestorePlan restore ->
+            case RestoreForecast restore ->
                     here && (one.running() || !restore.starting().contains(one.instance()));
         };
     }
@@ -141,7 +141,7 @@ public final class OutcomeTexts {
             var first = differences(result).getFirst();
             return new Remark(
                     first.tone(),
-                    Phrase.of(key(result, "differs"), result.plan().member()),
+                    Phrase.of(key(result, "differs"), result.forecast().member()),
                     first.headline());
         }
         return completed(result, true);
@@ -151,21 +151,21 @@ public final class OutcomeTexts {
     /// planned.
     static Remark completed(PlanResult result, boolean asPlanned) {
         var deleted =
-                MaintenanceTexts.deleted(result.plan())
+                MaintenanceTexts.deleted(result.forecast())
                         .map(gone -> Phrase.of("plan.result.deleted", InstanceTexts.names(gone)));
         return new Remark(
                 Tone.OK,
                 Phrase.of(
                         key(result, "done"),
-                        result.plan().member(),
+                        result.forecast().member(),
                         asPlanned ? result.handled() : 0),
                 deleted.orElse(Phrase.verbatim("")));
     }
 
     private static String key(PlanResult result, String ending) {
-        return switch (result.plan()) {
-            case EvacuationPlan _ -> "plan.result.evacuate." + ending;
-            case RestorePlan _ -> "plan.result.restore." + ending;
+        return switch (result.forecast()) {
+            case EvacuationForecast _ -> "plan.result.evacuate." + ending;
+            case RestoreForecast _ -> "plan.result.restore." + ending;
         };
     }
 

@@ -19,13 +19,13 @@ final class RemovalEffects {
 
     /// Returns the effects of a removal, without those of its evacuation.
     static List<Effect> of(RemovalPlan plan, ClusterImage image) {
-        var removal = plan.removal();
+        var removal = plan.forecast();
         var member = Affected.Type.MEMBER.named(removal.member());
         var effects =
                 new ArrayList<>(MicroCloud.ofRemoval(image, removal.member(), removal.answers()));
         if (removal.answers()) {
             effects.add(Effect.remains(member).because(Phrase.of("members.effect.storage")));
-            for (var move : plan.volumes()) {
+            for (var move : removal.data().volumes()) {
                 move.target()
                         .flatMap(_ -> RsyncLosses.ofVolume(image, move.pool(), move.volume()))
                         .ifPresent(effects::add);
@@ -35,16 +35,16 @@ final class RemovalEffects {
         boolean leftOut = OwnWork.of(image).isLeftOut(removal.member());
         var advice = Phrase.of(leftOut ? "repair.effect.save" : "members.effect.start");
         var rescue = Phrase.of("members.effect.rescue");
-        if (ClusterChecks.offersReplacement(image, removal.member())) {
+        if (Replacements.isOffered(image, removal.member())) {
             advice = Phrase.of("members.effect.replace", advice);
             rescue = Phrase.of("members.effect.replace", rescue);
         }
         var rescuable = removal.rescuable().stream().map(Affected::of).toList();
         var lost = new ArrayList<>(plan.destroys(image).stream().map(Affected::of).toList());
-        plan.images().forEach(name -> lost.add(Affected.Type.IMAGE.named(name)));
+        removal.data().images().forEach(name -> lost.add(Affected.Type.IMAGE.named(name)));
         // The dangers of a forced removal are the lists of these losses.
         var grounds =
-                plan.cautions().stream().filter(remark -> remark.tone() == Tone.DANGER).toList();
+                plan.ownCautions().stream().filter(remark -> remark.tone() == Tone.DANGER).toList();
         for (var subject : lost) {
             var reason = rescuable.contains(subject) ? rescue : advice;
             effects.add(
@@ -52,7 +52,7 @@ final class RemovalEffects {
                             .because(reason)
                             .withGrounds(grounds));
         }
-        if (lost.isEmpty() || !plan.volumesKnown()) {
+        if (lost.isEmpty() || !removal.data().volumesKnown()) {
             effects.add(Effect.remains(member).because(advice).withGrounds(grounds));
         }
         return effects;

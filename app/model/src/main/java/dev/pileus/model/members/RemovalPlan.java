@@ -1,5 +1,7 @@
 package dev.pileus.model.members;
 
+import dev.pileus.model.change.StepContext;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.Effect;
@@ -11,10 +13,8 @@ import dev.pileus.model.forecast.PlanStep;
 import dev.pileus.model.forecast.StockCommand;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.forecast.VolumeMove;
-import dev.pileus.model.forecast.maintenance.Forecaster;
-import dev.pileus.model.forecast.maintenance.RemovalAssessment;
 import dev.pileus.model.forecast.maintenance.RemovalForecast;
-import dev.pileus.model.forecast.status.ImageTexts;
+import dev.pileus.model.cluster.ImageTexts;
 import dev.pileus.model.forecast.status.QuorumTexts;
 import dev.pileus.model.hosts.AdminCommands;
 import dev.pileus.model.members.RemovalTasks.Carry;
@@ -34,32 +34,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Removes a member from the cluster after moving its instances and volumes away. A silent member
-/// is removed by force, and everything stored on it is lost. [MemberRemoval] is its released view,
-/// and describes the components.
+/// is removed by force, and everything stored on it is lost.
 ///
 /// @param inMicroCloud whether the result names the command that completes the removal
-public record RemovalPlan(
-        RemovalAssessment assessment,
-        List<VolumeMove> volumes,
-        boolean volumesKnown,
-        List<String> images,
-        boolean imagesKnown,
-        StockCommands commands,
-        CephRemovalPlan ceph,
-        boolean inMicroCloud)
-        implements StepPlan {
-
-    public RemovalPlan(RemovalAssessment assessment, MemberRemoval rest) {
-        this(
-                assessment,
-                rest.volumes(),
-                rest.volumesKnown(),
-                rest.images(),
-                rest.imagesKnown(),
-                rest.commands(),
-                rest.ceph(),
-                false);
-    }
+public record RemovalPlan(RemovalForecast forecast, StockCommands commands, CephRemovalPlan ceph, boolean inMicroCloud, ServiceWarnings services) implements StepPlan {
 
     /// Plans the removal of a member.
     ///
@@ -71,39 +49,16 @@ public record RemovalPlan(
             Optional<Map<String, List<StorageVolume>>> volumes,
             StockCommands commands,
             CephRemovalPlan ceph) {
-        var definitions = image.definitions();
-        var moves = volumes.map(all -> VolumeMove.of(image, member, all)).orElse(List.of());
-        var images =
-                definitions.images().stream()
-                        .filter(one -> definitions.holders(one).equals(List.of(member)))
-                        .map(one ->
-                                ImageTexts.name(one).isEmpty()
-                                        ? one.fingerprint()
-                                        : ImageTexts.name(one))
-                        .distinct()
-                        .toList();
-        return new RemovalPlan(
-                new RemovalConditions(image, member, volumes.orElse(Map.of()))
-                        .addTo(
-                                Forecaster.INSTANCE.removal(image, member, commands.remote()),
-                                moves,
-                                images),
-                moves,
-                volumes.isPresent(),
-                images,
-                definitions.tellsHolders(),
-                commands,
-                ceph.about(image, member),
-                MicroCloud.manages(image));
-    }
-
-    public RemovalForecast removal() {
-        return assessment.removal();
+        var forecast = RemovalForecast.of(image, member, volumes, commands.remote());
+        var asked = ceph.about(image, member);
+        var services = new RemovalRemarks(forecast, asked).obstacles().isEmpty()
+                ? ServiceWarnings.ofRemoval(image, member) : ServiceWarnings.NONE;
+        return new RemovalPlan(forecast, commands, asked, MicroCloud.manages(image), services);
     }
 
     @Override
     public String key() {
-        return removal().answers() ? "members.remove." : "members.forget.";
+        return forecast.answers() ? "members.remove." : "members.forget.";
     }
 
     /// Returns the member's name, the number of instances evacuated or lost, and the init command
@@ -111,14 +66,14 @@ public record RemovalPlan(
     @Override
     public List<Object> arguments() {
         int count =
-                removal().answers()
-                        ? removal()
+                forecast.answers()
+                        ? forecast
                                 .evacuation()
-                                .map(plan -> plan.instances().size())
-                                .orElse(removal().staying().size())
-                        : removal().lost().size();
+                                .map(evacuation -> evacuation.instances().size())
+                                .orElse(forecast.staying().size())
+                        : forecast.lost().size();
         return List.of(
-                removal().member(),
+                forecast.member(),
                 count,
                 JoinInstructions.command(commands.product()),
                 stateDirectory());
@@ -132,8 +87,8 @@ public record RemovalPlan(
 
     @Override
     public Phrase subtitle() {
-        return MaintenanceTexts.seesInstances(removal().obstacles())
-                        && assessment.dependencies().isEmpty()
+        return MaintenanceTexts.seesInstances(forecast.obstacles())
+                        && forecast.dependencies().isEmpty()
                 ? text("subtitle")
                 : Phrase.verbatim("");
     }
@@ -146,27 +101,28 @@ public record RemovalPlan(
             return new Remark(
                     Tone.CAUTION,
                     text("done"),
-                    MicroCloud.afterRemoval(removal().member(), removal().answers()));
+                    MicroCloud.afterRemoval(forecast.member(), forecast.answers()));
         }
-        return new Remark(removal().answers() ? Tone.OK : Tone.CAUTION, text("done"));
+        return new Remark(forecast.answers() ? Tone.OK : Tone.CAUTION, text("done"));
     }
 
     @Override
     public List<DataIdentity> destroys(ClusterImage image) {
-        return removal().answers()
+        return forecast.answers()
                 ? DataIdentity.of(
-                        removal().evacuation().flatMap(MaintenanceTexts::deleted).orElse(List.of()),
+                        forecast.evacuation().flatMap(MaintenanceTexts::deleted).orElse(List.of()),
                         image)
                 : Stream.concat(
-                                DataIdentity.of(removal().lost(), image).stream(),
-                                volumes.stream()
-                                        .map(one -> DataIdentity.of(one.pool(), one.volume())))
+                                DataIdentity.of(forecast.lost(), image).stream(),
+                                forecast.data().volumes().stream()
+                                        .map(move -> DataIdentity.of(move.pool(), move.volume())))
                         .toList();
     }
 
     @Override
     public List<Effect> effects(ClusterImage image) {
-        var effects = new ArrayList<>(RemovalEffects.of(this, image));
+        var effects = new ArrayList<>(services.effects());
+effects.addAll(RemovalEffects.of(this, image));
         effects.addAll(StepPlan.super.effects(image));
         return effects;
     }
@@ -178,24 +134,22 @@ public record RemovalPlan(
 
     @Override
     public Optional<Phrase> acknowledgement() {
-        return removal().answers()
-                ? removal().evacuation().flatMap(MaintenanceTexts::acknowledgement)
-                : Optional.of(text("acknowledgement"));
+        return services.acknowledgement(forecast.answers() ? forecast.evacuation().flatMap(MaintenanceTexts::acknowledgement) : Optional.of(text("acknowledgement")));
     }
 
     @Override
     public Optional<Remark> leftBehind(Set<Step> done) {
         var left = new ArrayList<Phrase>();
         if (done.stream().anyMatch(step -> step.task() instanceof Evacuate)) {
-            left.add(Phrase.of("members.remove.evacuated", removal().member()));
+            left.add(Phrase.of("members.remove.evacuated", forecast.member()));
         }
         if (ceph.isBrokenOff(steps(), done)) {
-            left.add(Phrase.of("members.remove.ceph.half", removal().member()));
+            left.add(Phrase.of("members.remove.ceph.half", forecast.member()));
         }
         // Warns if the last step failed: servers take away the member's database role first, so it
         // may already be gone.
         if (done.size() == steps().size() - 1) {
-            left.add(Phrase.of("members.remove.half", removal().member()));
+            left.add(Phrase.of("members.remove.half", forecast.member()));
         }
         return left.isEmpty()
                 ? Optional.empty()
@@ -208,13 +162,12 @@ public record RemovalPlan(
 
     @Override
     public List<Remark> verdicts() {
-        if (assessment.isBlocked()) {
+        if (forecast.isBlocked()) {
             return List.of();
         }
-        var change = QuorumTexts.change(removal().before(), removal().after());
+        var change = QuorumTexts.change(forecast.votes().before(), forecast.votes().after());
         var database =
-                removal()
-                        .successor()
+                forecast.votes().successor()
                         .map(name ->
                                 new Remark(
                                         change.tone(),
@@ -222,34 +175,43 @@ public record RemovalPlan(
                                         Phrase.of(
                                                 "members.remove.successor",
                                                 name,
-                                                removal().member())))
+                                                forecast.member())))
                         .orElse(change);
         return Stream.concat(Stream.of(database), ceph.verdicts().stream()).toList();
     }
 
     @Override
     public List<Remark> obstacles() {
-        return new RemovalRemarks(this).obstacles();
+        return remarks().obstacles();
     }
 
     @Override
     public List<Remark> cautions() {
-        return new RemovalRemarks(this).cautions();
+        return Stream.concat(services.remarks().stream(), ownCautions().stream()).toList();
+    }
+
+    /// Returns the cautions without those of the services.
+List<Remark> ownCautions() {
+return remarks().cautions(arguments().toArray());
+}
+
+private RemovalRemarks remarks() {
+        return new RemovalRemarks(forecast, ceph);
     }
 
     /// Returns a remark on the images stored only on this member; empty if there are none.
     public Optional<Remark> onlyCopies() {
-        return new RemovalRemarks(this).onlyCopies();
+        return remarks().onlyCopies();
     }
 
     /// Shows one row per evacuated instance in place of the single evacuation step.
     @Override
     public List<PlanSheet.Row> rows(Messages messages) {
         var rows = new ArrayList<PlanSheet.Row>();
-        removal()
+        forecast
                 .evacuation()
-                .ifPresent(plan -> rows.addAll(new MaintenanceTexts(messages).rows(plan)));
-        removal()
+                .ifPresent(evacuation -> rows.addAll(new MaintenanceTexts(messages).rows(evacuation)));
+        forecast
                 .lost()
                 .forEach(instance ->
                         rows.add(
@@ -287,60 +249,65 @@ public record RemovalPlan(
 
     @Override
     public Map<Object, PlanSheet.State> states(ClusterImage now) {
-        return assessment
+        return forecast
                 .evacuation()
-                .map(forecast -> new MemberMaintenance(forecast, commands, "", false).states(now))
+                .map(evacuation -> MaintenancePlan.of(evacuation, commands).states(now))
                 .orElse(Map.of());
     }
 
     @Override
     public List<Step> steps() {
-        var member = removal().member();
+        var member = forecast.member();
         var steps = new ArrayList<Step>();
-        assessment
+        forecast
                 .evacuation()
-                .ifPresent(forecast ->
+                .ifPresent(evacuation ->
                         steps.add(
                                 new Step(
                                         member,
                                         Phrase.of("members.remove.evacuate"),
                                         Phrase.verbatim(""),
-                                        forecast.plan().steps().stream()
+                                        evacuation.steps().stream()
                                                 .map(PlanStep::command)
                                                 .collect(Collectors.joining("\n")),
-                                        new Evacuate(forecast))));
-        if (removal().answers()) {
-            volumes.forEach(
+                                        new Evacuate(evacuation))));
+        if (forecast.answers()) {
+            forecast.data().volumes().forEach(
                     volume -> volume.target().ifPresent(target -> steps.add(step(volume, target))));
         }
-        steps.addAll(ceph.steps(!removal().answers()));
+        steps.addAll(ceph.steps(!forecast.answers()));
         steps.add(
-                removal().answers()
+                forecast.answers()
                         ? new Step(
                                 member,
                                 Phrase.of("members.remove.leave"),
                                 Phrase.of("members.remove.leave.effect"),
                                 leaveCommand(),
-                                new Remove(member, false, removal().after()))
+                                new Remove(member, false, forecast.votes().after()))
                         : new Step(
                                 member,
                                 Phrase.of("members.forget.leave"),
                                 Phrase.verbatim(""),
                                 leaveCommand(),
-                                new Remove(member, true, removal().after())));
+                                new Remove(member, true, forecast.votes().after())));
         return steps;
+    }
+
+    @Override
+    public Outcome run(StepContext context, Progress progress) {
+        return services.addTo(StepPlan.super.run(context, progress));
     }
 
     /// Returns the equivalent removal command. For a Ceph member it is `pileus-engine cloud
     /// remove`, since the stock client would leave the member's Ceph data behind.
     private String leaveCommand() {
-        var member = removal().member();
+        var member = forecast.member();
         if (ceph instanceof CephRemovalPlan.None) {
-            return removal().answers()
+            return forecast.answers()
                     ? commands.cluster("remove", member)
                     : commands.cluster("remove", member, "--force", "--yes");
         }
-        var force = removal().answers() ? "" : " --force";
+        var force = forecast.answers() ? "" : " --force";
         return "pileus-engine cloud remove " + StockCommand.quoted(member) + force;
     }
 

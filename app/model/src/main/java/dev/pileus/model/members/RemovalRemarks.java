@@ -2,7 +2,6 @@ package dev.pileus.model.members;
 
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.VolumeMove;
-import dev.pileus.model.forecast.maintenance.RemovalAssessment;
 import dev.pileus.model.forecast.maintenance.RemovalForecast;
 import dev.pileus.model.forecast.maintenance.RemovalObstacle;
 import dev.pileus.model.forecast.start.StartRisk;
@@ -18,17 +17,15 @@ import java.util.stream.Collectors;
 
 /// Builds the obstacles that block a member's removal, and the warnings about what the removal
 /// loses.
-public final class RemovalRemarks {
-    private final RemovalPlan plan;
-    private final RemovalAssessment assessment;
+final class RemovalRemarks {
     private final RemovalForecast removal;
+    private final CephRemovalPlan ceph;
     private final List<VolumeMove> volumes;
 
-    RemovalRemarks(RemovalPlan plan) {
-        this.plan = plan;
-        assessment = plan.assessment();
-        removal = assessment.removal();
-        volumes = plan.volumes();
+    RemovalRemarks(RemovalForecast removal, CephRemovalPlan ceph) {
+        this.removal = removal;
+        this.ceph = ceph;
+        volumes = removal.data().volumes();
     }
 
     List<Remark> obstacles() {
@@ -37,12 +34,12 @@ public final class RemovalRemarks {
         for (var obstacle : removal.obstacles()) {
             obstacles.add(new Remark(Tone.DANGER, CautionTexts.obstacle(obstacle)));
         }
-        assessment.dependencies().forEach(dependency -> obstacles.add(dependency.remark()));
+        removal.dependencies().forEach(dependency -> obstacles.add(dependency.remark()));
         obstacles.addAll(certainFailures());
         if (!removal.staying().isEmpty()) {
             obstacles.add(staying(removal.member(), removal.staying()));
         }
-        var explained = assessment.dependencies().stream().map(RemovalObstacle::subject).toList();
+        var explained = removal.dependencies().stream().map(RemovalObstacle::subject).toList();
         var kept =
                 volumes.stream()
                         .filter(volume ->
@@ -65,13 +62,13 @@ public final class RemovalRemarks {
                                             : "members.remove.volumes.used",
                                     kept.size())));
         }
-        obstacles.addAll(plan.ceph().obstacles());
+        obstacles.addAll(ceph.obstacles());
         return obstacles;
     }
 
     /// Returns why the evacuation is certain to fail, which would end the removal halfway.
     private List<Remark> certainFailures() {
-        return assessment.evacuation().stream()
+        return removal.evacuation().stream()
                 .flatMap(forecast -> forecast.failures().stream())
                 .filter(StartRisk::isCertain)
                 .map(StartRisk::remark)
@@ -79,7 +76,7 @@ public final class RemovalRemarks {
     }
 
     /// Returns the obstacle that names the instances left on a member.
-    public static Remark staying(String member, List<InstanceKey> instances) {
+    static Remark staying(String member, List<InstanceKey> instances) {
         return new Remark(
                 Tone.DANGER,
                 Phrase.of(
@@ -90,13 +87,16 @@ public final class RemovalRemarks {
                 Phrase.of("members.remove.staying.detail"));
     }
 
-    List<Remark> cautions() {
-        var cautions = new ArrayList<>(plan.ceph().cautions());
-        if (!plan.volumesKnown()) {
+    /// Returns the warnings.
+///
+/// @param arguments those of all messages of the plan, which plan files hold
+List<Remark> cautions(Object... arguments) {
+        var cautions = new ArrayList<>(ceph.cautions());
+        if (!removal.data().volumesKnown()) {
             cautions.add(Remark.caution("members.remove.volumes.unknown", removal.member()));
         }
         if (removal.answers()) {
-            assessment
+            removal
                     .evacuation()
                     .map(forecast ->
                             removal.staying().isEmpty()
@@ -111,7 +111,7 @@ public final class RemovalRemarks {
                                 Phrase.of("members.remove.contact", removal.member()),
                                 Phrase.of("members.remove.contact.detail")));
             }
-            onlyCopies().filter(_ -> !assessment.isBlocked()).ifPresent(cautions::add);
+            onlyCopies().filter(_ -> !removal.isBlocked()).ifPresent(cautions::add);
         } else {
             if (!removal.rescuable().isEmpty()) {
                 cautions.add(
@@ -123,7 +123,7 @@ public final class RemovalRemarks {
                                         removal.rescuable().size()),
                                 Phrase.of("members.forget.rescuable.detail", removal.member())));
             }
-            cautions.add(new Remark(Tone.DANGER, plan.text("lost"), plan.text("lost.detail")));
+            cautions.add(new Remark(Tone.DANGER, Phrase.of("members.forget.lost", arguments), Phrase.of("members.forget.lost.detail", arguments)));
             name(
                             Tone.DANGER,
                             "members.forget.volumes",
@@ -131,7 +131,7 @@ public final class RemovalRemarks {
                     .ifPresent(cautions::add);
             onlyCopies().ifPresent(cautions::add);
 
-            if (!plan.imagesKnown()) {
+            if (!removal.data().imagesKnown()) {
                 cautions.add(Remark.caution("members.forget.images.unknown"));
             }
         }
@@ -142,8 +142,7 @@ public final class RemovalRemarks {
     Optional<Remark> onlyCopies() {
         return name(
                 removal.answers() ? Tone.NEUTRAL : Tone.DANGER,
-                plan.key() + "images",
-                plan.images());
+                removal.answers() ? "members.remove.images" : "members.forget.images", removal.data().images());
     }
 
     /// Returns a remark that lists the given names; empty if there are none.

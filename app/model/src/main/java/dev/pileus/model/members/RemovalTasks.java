@@ -17,7 +17,7 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.forecast.VolumeMove;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
 import dev.pileus.model.members.maintenance.MaintenanceEffects;
 import dev.pileus.model.text.Phrase;
@@ -25,7 +25,7 @@ import java.time.Duration;
 import java.util.List;
 
 /// The steps of a [RemovalPlan] that do not concern Ceph.
-public final class RemovalTasks {
+final class RemovalTasks {
     private RemovalTasks() {}
 
     record Carry(VolumeMove move, String target) implements Task {
@@ -37,7 +37,7 @@ public final class RemovalTasks {
         }
     }
 
-    public record Evacuate(MaintenanceForecast<EvacuationPlan> forecast) implements Task {
+    record Evacuate(EvacuationForecast forecast) implements Task {
         @Override
         public List<Effect> effects(ClusterImage image) {
             return MaintenanceEffects.beforeRemoval(forecast, image);
@@ -46,7 +46,7 @@ public final class RemovalTasks {
         @Override
         public void run(StepContext context) {
             var readBack = context.readBack();
-            var plan = forecast.plan();
+            
             // The member's status and the votes change again with the removal.
             var expected =
                     readBack.withBaselines(
@@ -61,17 +61,17 @@ public final class RemovalTasks {
             readBack.expect(expected);
             // The instances can still return to the member, which its removal would prevent.
             if (!readBack.confirm().isAsPlanned()) {
-                throw new FailedException(Phrase.of("members.remove.unconfirmed", plan.member()));
+                throw new FailedException(Phrase.of("members.remove.unconfirmed", forecast.member()));
             }
             // The read-back only notes a stopped instance that has stayed, and knows no new one.
             var staying =
                     context.server().instances().list().stream()
-                            .filter(instance -> instance.location().equals(plan.member()))
+                            .filter(instance -> instance.location().equals(forecast.member()))
                             .map(InstanceKey::of)
                             .toList();
             if (!staying.isEmpty()) {
                 throw new FailedException(
-                        RemovalRemarks.staying(plan.member(), staying).sentences());
+                        RemovalRemarks.staying(forecast.member(), staying).sentences());
             }
         }
     }

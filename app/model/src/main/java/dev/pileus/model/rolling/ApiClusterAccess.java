@@ -36,7 +36,7 @@ import dev.pileus.model.health.checks.HealthChecks;
 import dev.pileus.model.health.survey.CephSurvey;
 import dev.pileus.model.hosts.SavedHosts;
 import dev.pileus.model.hosts.services.HostStatements;
-import dev.pileus.model.members.MemberMaintenance;
+import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.members.maintenance.DisplacedInstances;
 import dev.pileus.model.members.maintenance.LeaderHeartbeat;
 import dev.pileus.model.rolling.VersionBoard.Standing;
@@ -280,10 +280,10 @@ final class ApiClusterAccess implements ClusterAccess {
     }
 
     @Override
-    public Future<Outcome> start(MemberMaintenance plan, boolean production) {
+    public Future<Outcome> start(MaintenancePlan plan, boolean production) {
         // The run has already compared the plan's cautions with the accepted ones.
         var consent = consent(Consent.to(plan), production);
-        return inBackground(plan.plan().member(), () -> runner.run(plan, consent, Progress.NONE));
+        return inBackground(plan.forecast().member(), () -> runner.run(plan, consent, Progress.NONE));
     }
 
     @Override

@@ -5,11 +5,10 @@ import dev.pileus.model.forecast.Caution;
 import dev.pileus.model.forecast.Destination;
 import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.UserImpact;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
-import dev.pileus.model.forecast.maintenance.Forecaster;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.JointEvacuation;
 import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
-import dev.pileus.model.forecast.maintenance.RestorePlan;
+import dev.pileus.model.forecast.maintenance.RestoreForecast;
 import dev.pileus.model.forecast.start.Hazard;
 import dev.pileus.model.forecast.start.MemoryEstimate;
 import dev.pileus.model.forecast.start.StartRisk;
@@ -42,23 +41,23 @@ final class CapacityRules {
     /// @param passing whether it may go away by itself
     record Warning(Remark remark, Set<String> keys, boolean passing) {}
 
-    static MaintenanceForecast<EvacuationPlan> evacuationPlan(
+    static EvacuationForecast evacuationForecast(
             ClusterImage image, String member, RollingRequest request) {
-        return Forecaster.INSTANCE.evacuation(image, member, request.mode(), "");
+        return EvacuationForecast.of(image, member, request.mode());
     }
 
-    static MaintenanceForecast<RestorePlan> restorePlan(ClusterImage image, String member) {
-        return Forecaster.INSTANCE.restore(image, member, RestoreMode.EVERYTHING, "");
+    static RestoreForecast restoreForecast(ClusterImage image, String member) {
+        return RestoreForecast.of(image, member, RestoreMode.EVERYTHING);
     }
 
     void evacuation(List<String> leaving, List<String> turn) {
         var problems = new ArrayList<Phrase>();
         boolean atRisk = false;
         for (var member : leaving) {
-            var plan = evacuationPlan(image, member, gates.request());
-            problems.addAll(problems(plan, image));
-            warnings(plan, turn).forEach(this::warn);
-            atRisk |= !plan.failures().isEmpty();
+            var forecast = evacuationForecast(image, member, gates.request());
+            problems.addAll(problems(forecast, image));
+            warnings(forecast, turn).forEach(this::warn);
+            atRisk |= !forecast.failures().isEmpty();
         }
         problems.forEach(problem -> gates.add(Gate.open(Gate.Kind.CAPACITY, problem)));
         var joint = jointWarnings(image, gates.request(), leaving);
@@ -73,9 +72,9 @@ final class CapacityRules {
     }
 
     void restore(String member) {
-        var plan = restorePlan(image, member);
-        problems(plan, image).forEach(problem -> gates.add(Gate.open(Gate.Kind.CAPACITY, problem)));
-        warnings(plan, List.of()).forEach(this::warn);
+        var forecast = restoreForecast(image, member);
+        problems(forecast, image).forEach(problem -> gates.add(Gate.open(Gate.Kind.CAPACITY, problem)));
+        warnings(forecast, List.of()).forEach(this::warn);
     }
 
     private void warn(Warning warning) {
@@ -91,15 +90,15 @@ final class CapacityRules {
     }
 
     /// Returns why the plan cannot run, or would leave instances behind.
-    static List<Phrase> problems(MaintenanceForecast<?> forecast, ClusterImage image) {
+    static List<Phrase> problems(MaintenanceForecast forecast, ClusterImage image) {
         var problems = new ArrayList<Phrase>();
-        for (var obstacle : forecast.plan().obstacles()) {
+        for (var obstacle : forecast.obstacles()) {
             problems.add(CautionTexts.obstacle(obstacle));
         }
         forecast.failuresWithReturn(image).stream()
                 .filter(StartRisk::isCertain)
                 .forEach(risk -> problems.add(risk.remark().sentences()));
-        if (forecast.plan() instanceof EvacuationPlan evacuation) {
+        if (forecast instanceof EvacuationForecast evacuation) {
             var stuck =
                     evacuation.instances().stream()
                             .filter(one ->
@@ -119,15 +118,15 @@ final class CapacityRules {
 
     /// Returns the plan's cautions as warnings, except those caused by evacuating several members
     /// together and those that other preconditions cover.
-    static List<Warning> warnings(MaintenanceForecast<?> forecast, List<String> turn) {
+    static List<Warning> warnings(MaintenanceForecast forecast, List<String> turn) {
         var warnings = new ArrayList<Warning>();
-        boolean restores = forecast.plan() instanceof RestorePlan;
+        boolean restores = forecast instanceof RestoreForecast;
         forecast.risks().stream()
                 .filter(risk -> !risk.isCertain())
                 // By then the run has checked the instances that ran before.
                 .filter(risk -> !(restores && risk.hazard() == Hazard.REPLICAS_LEFT_STOPPED))
                 .forEach(risk -> warnings.add(warning(risk)));
-        for (var caution : forecast.plan().cautions()) {
+        for (var caution : forecast.cautions()) {
             boolean own =
                     caution instanceof Caution.OthersInMaintenance
                             || (caution instanceof Caution.Uncertain && restores)
@@ -137,7 +136,7 @@ final class CapacityRules {
                 boolean passing =
                         caution instanceof Caution.Uncertain
                                 || caution instanceof Caution.StaleImage;
-                CautionTexts.remark(forecast.plan().member(), caution)
+                CautionTexts.remark(forecast.member(), caution)
                         .filter(remark -> remark.tone() != Tone.NEUTRAL)
                         .ifPresent(remark ->
                                 warnings.add(

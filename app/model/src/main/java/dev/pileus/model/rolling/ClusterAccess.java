@@ -9,7 +9,7 @@ import dev.pileus.model.change.readback.ResultReport;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.state.RunProgress;
 import dev.pileus.model.connections.WorkEvents.WorkEvent;
-import dev.pileus.model.members.MemberMaintenance;
+import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.text.RefusedException;
 import dev.pileus.model.text.Remark;
 import java.time.Duration;
@@ -86,7 +86,7 @@ interface ClusterAccess {
     <T> T guarded(boolean production, Supplier<T> work);
 
     /// Starts an evacuation or a restore. Cancelling ends the wait, not the server's operation.
-    Future<Outcome> start(MemberMaintenance plan, boolean production);
+    Future<Outcome> start(MaintenancePlan plan, boolean production);
 
     /// Starts to read the results of an evacuation or a restore again.
     Future<ResultReport> readAgain(ResultReport report);

@@ -8,7 +8,7 @@ import dev.pileus.model.change.Outcome;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
-import dev.pileus.model.members.MemberMaintenance;
+import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.members.maintenance.DisplacedInstances;
 import dev.pileus.model.rolling.Hold.Choice;
 import dev.pileus.model.rolling.MemberRun.Step;
@@ -121,7 +121,7 @@ final class MaintenanceSteps implements AutoCloseable {
         }
         var survey = gates.survey();
         if (survey.status(name) != MemberStatus.EVACUATED) {
-            var plan = CapacityRules.evacuationPlan(survey.image(), name, run.request());
+            var plan = CapacityRules.evacuationForecast(survey.image(), name, run.request());
             return replicas.passes(gates, Step.EVACUATE, plan, turn)
                     && begin(Step.EVACUATE, member, plan, survey);
         }
@@ -157,7 +157,7 @@ final class MaintenanceSteps implements AutoCloseable {
         if (!survey.status(name).inMaintenance()) {
             return end(Step.RESTORE, member, StepState.Status.DONE, Phrase.verbatim(""));
         }
-        var plan = CapacityRules.restorePlan(survey.image(), name);
+        var plan = CapacityRules.restoreForecast(survey.image(), name);
         if (!replicas.passes(gates, Step.RESTORE, plan, List.of())) {
             return false;
         }
@@ -180,10 +180,10 @@ final class MaintenanceSteps implements AutoCloseable {
     }
 
     private boolean begin(
-            Step step, MemberRun member, MaintenanceForecast<?> forecast, RunSurvey survey) {
+            Step step, MemberRun member, MaintenanceForecast forecast, RunSurvey survey) {
         var commands = new StockCommands(survey.image().server().product(), "");
         // Omits the caution that Ceph was not checked, since CephGates checks it.
-        var plan = new MemberMaintenance(forecast, commands, "", false);
+        var plan = MaintenancePlan.of(forecast, commands);
         context.advance(
                 draft -> draft.step(member.name(), step, state -> state.begun(context.now())));
         own = Optional.of(context.cluster().start(plan, context.production()));

@@ -49,15 +49,15 @@ final class ReplicaGate implements AutoCloseable {
     ///
     /// @param gates the step's other preconditions, just read and all passed
     /// @param turn the members that are about to go down
-    boolean passes(Gates gates, Step step, MaintenanceForecast<?> forecast, List<String> turn) {
-        var plan = forecast.plan();
+    boolean passes(Gates gates, Step step, MaintenanceForecast forecast, List<String> turn) {
+        
         var away = new HashSet<>(turn);
         away.addAll(TurnOrder.unproven(context.run().members()));
-        away.remove(plan.member());
+        away.remove(forecast.member());
         var asked = new ArrayList<String>();
         for (var stops : ReplicaStops.of(gates.survey().image(), forecast, away)) {
             var service = stops.rule().title();
-            var key = String.join(" ", "last replica", step.name(), plan.member(), service);
+            var key = String.join(" ", "last replica", step.name(), forecast.member(), service);
             if (gates.baseline().accepts(key)) {
                 continue;
             }
@@ -68,7 +68,7 @@ final class ReplicaGate implements AutoCloseable {
                 var stopping = Names.of(stops.stopping().stream().map(InstanceKey::title).toList());
                 var text =
                         Phrase.of(
-                                "replicas.last", service, Names.of(step), plan.member(), stopping);
+                                "replicas.last", service, Names.of(step), forecast.member(), stopping);
                 gates.add(Gate.open(Gate.Kind.INSTANCES_BACK, text), Set.of(key));
             }
         }
@@ -78,7 +78,7 @@ final class ReplicaGate implements AutoCloseable {
                     Gate.open(Gate.Kind.INSTANCES_BACK, text), ReadinessCheck.LIMIT);
         }
         close();
-        return context.passes(gates, List.of(plan.member()), step);
+        return context.passes(gates, List.of(forecast.member()), step);
     }
 
     private Readiness best(List<Instance> replicas) {

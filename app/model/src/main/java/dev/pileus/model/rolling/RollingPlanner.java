@@ -255,11 +255,11 @@ final class RollingPlanner {
             return;
         }
         for (var member : leaving) {
-            var plan = CapacityRules.evacuationPlan(image, member, request);
+            var plan = CapacityRules.evacuationForecast(image, member, request);
             obstacles.addAll(CapacityRules.problems(plan, image));
             CapacityRules.warnings(plan, turn).forEach(this::warn);
-            MaintenanceTexts.acknowledgement(plan.plan()).ifPresent(statements::add);
-            restarts.add(image, plan.plan());
+            MaintenanceTexts.acknowledgement(plan).ifPresent(statements::add);
+            restarts.add(image, plan);
         }
         CapacityRules.jointWarnings(image, request, leaving).forEach(this::warn);
     }

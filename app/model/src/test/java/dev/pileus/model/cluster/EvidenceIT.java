@@ -8,7 +8,7 @@ import dev.pileus.model.cluster.live.ClientSource;
 import dev.pileus.model.cluster.live.Intervals;
 import dev.pileus.model.cluster.live.LiveCluster;
 import dev.pileus.model.forecast.Quorum;
-import dev.pileus.model.forecast.maintenance.SafeToReboot;
+import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
@@ -54,8 +54,8 @@ class EvidenceIT {
                     var partial = watch(limited)) {
                 assertThat(whole.image().isRestricted()).isFalse();
                 assertThat(partial.image().isRestricted()).isTrue();
-                assertThat(SafeToReboot.of(partial.image(), "m2").answer())
-                        .isEqualTo(SafeToReboot.Answer.UNKNOWN);
+                assertThat(MemberVerdict.of(partial.image(), "m2").answer())
+                        .isEqualTo(MemberVerdict.Answer.UNKNOWN);
                 assertThat(Quorum.of(partial.image()).holds()).isTrue();
             }
         }

@@ -6,9 +6,8 @@ import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.Reachability;
 import dev.pileus.model.cluster.UnreadPart.Part;
-import dev.pileus.model.forecast.maintenance.Forecaster;
-import dev.pileus.model.forecast.maintenance.SafeToReboot;
-import dev.pileus.model.forecast.maintenance.SafeToReboot.Answer;
+import dev.pileus.model.forecast.maintenance.MemberVerdict;
+import dev.pileus.model.forecast.maintenance.MemberVerdict.Answer;
 import dev.pileus.model.forecast.status.FailureTexts;
 import dev.pileus.model.forecast.status.RebootWords;
 import dev.pileus.model.forecast.status.VerdictRow;
@@ -34,12 +33,12 @@ class HostServiceTest {
     private final Scene scene = Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3", "m4");
     private final Messages messages = new Messages(Language.ENGLISH, Clock.systemUTC());
 
-    private SafeToReboot verdict() {
-        return SafeToReboot.of(scene.image(), "m4");
+    private MemberVerdict verdict() {
+        return MemberVerdict.of(scene.image(), "m4");
     }
 
     private String rows() {
-        return VerdictRow.of(Forecaster.INSTANCE.reboot(scene.image(), "m4").verdict()).stream()
+        return VerdictRow.of(MemberVerdict.of(scene.image(), "m4")).stream()
                 .map(row -> messages.text(row.ground()))
                 .collect(Collectors.joining("\n"));
     }
@@ -48,7 +47,7 @@ class HostServiceTest {
     void votersInMaintenanceGoOneAtATime() {
         scene.status("Evacuated", "m2", "m3")
                 .reach(Reachability.answers(Reachability.Probe.REQUEST), "m2", "m3");
-        var headline = VerdictRow.headline(SafeToReboot.verdict(scene.image(), "m3"));
+        var headline = VerdictRow.headline(MemberVerdict.of(scene.image(), "m3"));
         assertThat(headline.tone()).isEqualTo(Tone.CAUTION);
         assertThat(messages.text(headline.headline())).isEqualTo("Only one of m2, m3 at a time.");
     }
@@ -127,14 +126,14 @@ class HostServiceTest {
     @Test
     void aLostQuorumStaysANo() {
         scene.pool("p", "ceph").silent("m2");
-        assertThat(SafeToReboot.of(scene.image(), "m3").answer()).isEqualTo(Answer.NO);
+        assertThat(MemberVerdict.of(scene.image(), "m3").answer()).isEqualTo(Answer.NO);
     }
 
     @Test
     void noMemberIsSafeDuringARollingMaintenance() {
         scene.profile(RunMarker.PROFILE);
         assertThat(verdict().answer()).isEqualTo(Answer.WAIT);
-        assertThat(RebootWords.grounds(verdict(), messages))
-                .startsWith("A rolling maintenance is in progress");
+        assertThat(VerdictRow.of(verdict()).getFirst().title()).isEqualTo(Phrase.of("services.title.run"));
+assertThat(rows()).contains("The run may take down another member at any time.");
     }
 }

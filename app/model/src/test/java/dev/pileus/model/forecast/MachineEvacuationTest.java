@@ -2,8 +2,8 @@ package dev.pileus.model.forecast;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
-import dev.pileus.model.forecast.maintenance.RestorePlan;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
+import dev.pileus.model.forecast.maintenance.RestoreForecast;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,7 +13,7 @@ class MachineEvacuationTest {
     @CsvSource({"cold, m1, RESTARTS", "live, m1, STAYS_UP", "late, m2, LEFT_RUNNING"})
     void forecastsWhatIncusDid(String recording, String member, UserImpact impact) {
         var plan =
-                EvacuationPlan.of(
+                EvacuationForecast.of(
                         RecordedMachines.image(recording + "-before"),
                         member,
                         EvacuationMode.AUTOMATIC);
@@ -31,7 +31,7 @@ class MachineEvacuationTest {
     @ParameterizedTest
     @CsvSource({"live-after, false", "late-before, true"})
     void warnsOfARefusedReturn(String recording, boolean refused) {
-        var plan = RestorePlan.of(RecordedMachines.image(recording), "m1", RestoreMode.EVERYTHING);
+        var plan = RestoreForecast.of(RecordedMachines.image(recording), "m1", RestoreMode.EVERYTHING);
 
         assertThat(plan.returning()).hasSize(1);
         assertThat(plan.cautions().stream().anyMatch(Caution.Refused.class::isInstance))

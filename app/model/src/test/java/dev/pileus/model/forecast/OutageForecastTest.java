@@ -2,18 +2,17 @@ package dev.pileus.model.forecast;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
 import dev.pileus.api.Instance;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.ties.BridgeForwards;
 import dev.pileus.model.cluster.ties.BridgeForwards.Bridge;
 import dev.pileus.model.cluster.ties.BridgeForwards.Forward;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.JointEvacuation;
-import dev.pileus.model.forecast.maintenance.Plan;
-import dev.pileus.model.forecast.maintenance.ReleasedForecasts;
-import dev.pileus.model.forecast.maintenance.RestorePlan;
-import dev.pileus.model.forecast.maintenance.SafeToReboot;
+import dev.pileus.model.forecast.maintenance.RestoreForecast;
+import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.model.forecast.start.Outages;
 import dev.pileus.model.forecast.start.StartRisk;
 import dev.pileus.model.instances.move.InstanceMove;
@@ -45,8 +44,8 @@ class OutageForecastTest {
         assertThat(Outages.announcesForward(move(image, WEB), "192.0.2.2")).isFalse();
         assertThat(move(read(three, Map.of()), WEB)).isEmpty();
         assertThat(plan(image).instances().getFirst().meanwhile()).isEqualTo(UserImpact.RESTARTS);
-        assertThat(SafeToReboot.of(image, "m1").answer())
-                .isEqualTo(SafeToReboot.Answer.AFTER_EVACUATION);
+        assertThat(MemberVerdict.of(image, "m1").answer())
+                .isEqualTo(MemberVerdict.Answer.AFTER_EVACUATION);
     }
 
     @Test
@@ -293,8 +292,8 @@ class OutageForecastTest {
                 .cautions();
     }
 
-    private static EvacuationPlan plan(ClusterImage image) {
-        return EvacuationPlan.of(image, "m1", EvacuationMode.AUTOMATIC);
+    private static EvacuationForecast plan(ClusterImage image) {
+        return EvacuationForecast.of(image, "m1", EvacuationMode.AUTOMATIC);
     }
 
     private static List<String> evacuation(ClusterImage image) {
@@ -302,14 +301,14 @@ class OutageForecastTest {
     }
 
     private static List<String> restore(ClusterImage image) {
-        return describe(RestorePlan.of(image, "m1", RestoreMode.EVERYTHING));
+        return describe(RestoreForecast.of(image, "m1", RestoreMode.EVERYTHING));
     }
 
-    private static List<String> describe(Plan plan) {
+    private static List<String> describe(MaintenanceForecast plan) {
         return describe(
                 Stream.concat(
-                        ReleasedForecasts.decode(plan).failures().stream(),
-                        ReleasedForecasts.decode(plan).outages().stream()));
+                        plan.failures().stream(),
+                        plan.outages().stream()));
     }
 
     private static List<String> describe(Stream<StartRisk> risks) {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.state.PlacementGroups;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
-import dev.pileus.model.forecast.maintenance.SafeToReboot;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
+import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,7 @@ class PlacementGroupTest {
         var image = under(true, true);
 
         assertThat(forecasts(image).getFirst().meanwhile()).isEqualTo(UserImpact.LEFT_RUNNING);
-        assertThat(SafeToReboot.of(image, "m1").answer()).isEqualTo(SafeToReboot.Answer.NO);
+        assertThat(MemberVerdict.of(image, "m1").answer()).isEqualTo(MemberVerdict.Answer.NO);
         assertThat(new EligibleMembers(image).of(image.instancesOn("m1").getFirst()))
                 .containsExactly("m1");
         assertThat(forecasts(under(true, false)).getFirst().meanwhile())
@@ -84,6 +84,6 @@ class PlacementGroupTest {
     }
 
     private static List<InstanceForecast> forecasts(ClusterImage image) {
-        return EvacuationPlan.of(image, "m1", EvacuationMode.AUTOMATIC).instances();
+        return EvacuationForecast.of(image, "m1", EvacuationMode.AUTOMATIC).instances();
     }
 }

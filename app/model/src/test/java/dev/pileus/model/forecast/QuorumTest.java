@@ -2,13 +2,14 @@ package dev.pileus.model.forecast;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Reachability;
 import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.forecast.Quorum.QuorumForecast;
 import dev.pileus.model.forecast.Quorum.QuorumForecast.Leadership;
 import dev.pileus.model.forecast.Quorum.State;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.RemovalForecast;
 import java.util.List;
 import java.util.Optional;
@@ -77,7 +78,7 @@ class QuorumTest {
                         .member("m4", "roles", List.of())
                         .image();
 
-        var evacuation = EvacuationPlan.of(image, "m2", EvacuationMode.AUTOMATIC);
+        var evacuation = EvacuationForecast.of(image, "m2", EvacuationMode.AUTOMATIC);
         assertThat(evacuation.canRun()).isTrue();
         assertThat(evacuation.quorum().promoted()).isEmpty();
         assertThat(QuorumReader.forecast(image, "m2", true))
@@ -86,9 +87,9 @@ class QuorumTest {
                 .isEqualTo(new Quorum(State.NONE_TO_SPARE, 2, 2, 0));
         assertThat(RaftOverview.of(image).successors()).isEmpty();
 
-        var removal = RemovalForecast.of(image, "m2", "");
-        assertThat(removal.successor()).contains("m4");
-        assertThat(removal.after()).isEqualTo(new Quorum(State.SAFE, 3, 3, 1));
+        var removal = RemovalForecast.of(image, "m2", Optional.of(Map.of()), "");
+        assertThat(removal.votes().successor()).contains("m4");
+        assertThat(removal.votes().after()).isEqualTo(new Quorum(State.SAFE, 3, 3, 1));
     }
 
     @Test
@@ -181,6 +182,6 @@ class QuorumTest {
     }
 
     private static QuorumForecast forecast(Scene scene, String member) {
-        return EvacuationPlan.of(scene.image(), member, EvacuationMode.AUTOMATIC).quorum();
+        return EvacuationForecast.of(scene.image(), member, EvacuationMode.AUTOMATIC).quorum();
     }
 }

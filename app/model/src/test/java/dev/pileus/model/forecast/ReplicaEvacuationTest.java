@@ -2,17 +2,17 @@ package dev.pileus.model.forecast;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.api.Product;
+import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
+import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
 import dev.pileus.model.cluster.state.ApartRules;
 import dev.pileus.model.forecast.Quorum.MemberCount;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
-import dev.pileus.model.forecast.maintenance.Forecaster;
-import dev.pileus.model.forecast.maintenance.Plan;
-import dev.pileus.model.forecast.maintenance.ReleasedForecasts;
-import dev.pileus.model.forecast.maintenance.RestorePlan;
-import dev.pileus.model.forecast.maintenance.SafeToReboot;
-import dev.pileus.model.forecast.maintenance.SafeToReboot.Answer;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
+import dev.pileus.model.forecast.maintenance.RestoreForecast;
+import dev.pileus.model.forecast.maintenance.MemberVerdict;
+import dev.pileus.model.forecast.maintenance.MemberVerdict.Answer;
 import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
 import dev.pileus.model.forecast.status.CautionTexts;
 import dev.pileus.model.members.maintenance.VerdictBriefings;
@@ -34,7 +34,7 @@ class ReplicaEvacuationTest {
 
         assertThat(answer()).isEqualTo(Answer.NO);
         var image = scene.image();
-        var briefing = VerdictBriefings.of(Forecaster.INSTANCE.reboot(image, "m1"), image, ENGLISH);
+        var briefing = VerdictBriefings.of(MemberVerdict.of(image, "m1"), image, ENGLISH);
         assertThat(
                         briefing.lines().stream()
                                 .map(line -> ENGLISH.text(line.remark().sentences()))
@@ -61,14 +61,13 @@ class ReplicaEvacuationTest {
                 .add(replica("db2", "m1").vm().with("migration.stateful", "true"));
 
         assertThat(cautions(plan())).doesNotContain("interrupted");
-        assertThat(SafeToReboot.of(scene.image(), "m1").grounds().toString())
-                .doesNotContain("replicas.");
+        assertThat(MemberVerdict.of(scene.image(), "m1").risks()).noneMatch(risk -> risk.hazard().textKey().startsWith("replicas."));
     }
 
     @Test
     void warnsOfReplicasThatStayAndStop() {
         scene.add(replica("db1", "m1")).add(replica("db2", "m1"));
-        var plan = EvacuationPlan.of(scene.image(), "m1", EvacuationMode.STOP);
+        var plan = EvacuationForecast.of(scene.image(), "m1", EvacuationMode.STOP);
 
         assertThat(moves(plan)).isEmpty();
         assertThat(cautions(plan))
@@ -92,7 +91,7 @@ class ReplicaEvacuationTest {
 
         assertThat(plan())
                 .isEqualTo(
-                        EvacuationPlan.under(
+                        EvacuationForecast.under(
                                 scene.image(), "m1", ScriptletSetup.saved(scene.image())));
     }
 
@@ -147,7 +146,7 @@ class ReplicaEvacuationTest {
                         .add(replica("db1", "m1").with(Instance.CLUSTER_GROUP, "default"))
                         .add(replica("db2", "m2"))
                         .running("m3", "x", "y");
-        var plan = EvacuationPlan.of(lxd.image(), "m1", EvacuationMode.AUTOMATIC);
+        var plan = EvacuationForecast.of(lxd.image(), "m1", EvacuationMode.AUTOMATIC);
 
         assertThat(moves(plan)).isEmpty();
         assertThat(cautions(plan)).contains("db1 may share m2");
@@ -185,19 +184,19 @@ class ReplicaEvacuationTest {
     }
 
     private Answer answer() {
-        return SafeToReboot.of(scene.image(), "m1").answer();
+        return MemberVerdict.of(scene.image(), "m1").answer();
     }
 
-    private EvacuationPlan plan() {
-        return EvacuationPlan.of(scene.image(), "m1", EvacuationMode.AUTOMATIC);
+    private EvacuationForecast plan() {
+        return EvacuationForecast.of(scene.image(), "m1", EvacuationMode.AUTOMATIC);
     }
 
-    private RestorePlan restore() {
-        return RestorePlan.of(scene.image(), "m1", RestoreMode.EVERYTHING);
+    private RestoreForecast restore() {
+        return RestoreForecast.of(scene.image(), "m1", RestoreMode.EVERYTHING);
     }
 
-    private static List<String> moves(Plan plan) {
-        return ReleasedForecasts.decode(plan).moves().stream()
+    private static List<String> moves(MaintenanceForecast plan) {
+        return plan.moves().stream()
                 .map(one ->
                         one.instance().name()
                                 + " "
@@ -206,9 +205,8 @@ class ReplicaEvacuationTest {
                 .toList();
     }
 
-    private static String cautions(Plan plan) {
-        return plan.cautions().stream()
-                .flatMap(one -> CautionTexts.remark("m1", one).stream())
+    private static String cautions(MaintenanceForecast plan) {
+        return MaintenancePlan.of(plan, new StockCommands(Product.INCUS, "")).cautions().stream()
                 .map(one -> ENGLISH.text(one.sentences()))
                 .collect(Collectors.joining("\n"));
     }

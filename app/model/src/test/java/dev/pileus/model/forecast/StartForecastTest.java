@@ -12,11 +12,10 @@ import dev.pileus.model.cluster.state.Availability.Kind;
 import dev.pileus.model.cluster.state.Availability.State;
 import dev.pileus.model.cluster.state.MeasuredUsage;
 import dev.pileus.model.cluster.state.StoredBackups;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.JointEvacuation;
-import dev.pileus.model.forecast.maintenance.ReleasedForecasts;
-import dev.pileus.model.forecast.maintenance.RestorePlan;
-import dev.pileus.model.forecast.maintenance.SafeToReboot;
+import dev.pileus.model.forecast.maintenance.RestoreForecast;
+import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.model.forecast.start.ArrivalMode;
 import dev.pileus.model.forecast.start.StartForecast;
 import dev.pileus.model.forecast.start.StartRisk;
@@ -45,6 +44,7 @@ class StartForecastTest {
         IntStream.range(0, 20).forEach(i -> scene.add(guest("c" + i)));
 
         assertThat(evacuation(scene.image()).cautions()).isEmpty();
+assertThat(evacuation(scene.image()).risks()).isEmpty();
     }
 
     @Test
@@ -119,9 +119,8 @@ class StartForecastTest {
                         Phrase.of("plan.start.fails", Phrase.verbatim("db"), Phrase.verbatim("m2")),
                         Phrase.of("plan.start.volume", "p/v"));
 
-        assertThat(evacuation(image).cautions())
-                .singleElement()
-                .isInstanceOf(Caution.Uncertain.class);
+        assertThat(evacuation(image).cautions()).isEmpty();
+assertThat(evacuation(image).risks()).extracting(StartRisk::remark).containsExactly(danger);
         assertThat(impacts(image)).containsExactly(UserImpact.STOPPED_BY_FAILURE);
         assertThat(
                         new MemberRequest.Evacuate("m1", EvacuationMode.AUTOMATIC)
@@ -136,7 +135,7 @@ class StartForecastTest {
                                         new StockCommands(image.server().product(), ""))
                                 .cautions())
                 .contains(danger);
-        assertThat(SafeToReboot.of(image, "m1").answer()).isEqualTo(SafeToReboot.Answer.NO);
+        assertThat(MemberVerdict.of(image, "m1").answer()).isEqualTo(MemberVerdict.Answer.NO);
     }
 
     @ParameterizedTest
@@ -239,7 +238,7 @@ class StartForecastTest {
 
     @ParameterizedTest
     @CsvSource({"bridged, AFTER_EVACUATION", "physical, UNKNOWN"})
-    void aRunningInstanceProvesAnInterfaceThatItShares(String type, SafeToReboot.Answer answer) {
+    void aRunningInstanceProvesAnInterfaceThatItShares(String type, MemberVerdict.Answer answer) {
         var db = forced("type=nic", "nictype=" + type, "parent=br0");
         assertThat(verdict(scene.add(db).add(db.in("blue").on("m2")))).isEqualTo(answer);
     }
@@ -248,21 +247,17 @@ class StartForecastTest {
     void onlyARiskOnItsTargetMakesTheVerdictUnknown() {
         scene.add(guest("db").vm().with("limits.memory", "32GiB"));
         assertThat(verdict(scene.uses("m3", 126, 1)))
-                .isEqualTo(SafeToReboot.Answer.AFTER_EVACUATION);
+                .isEqualTo(MemberVerdict.Answer.AFTER_EVACUATION);
         var image = scene.uses("m2", 126, 1).image();
-        assertThat(verdict(scene)).isEqualTo(SafeToReboot.Answer.UNKNOWN);
-        assertThat(SafeToReboot.of(image, "m1").grounds())
-                .contains(
-                        new SafeToReboot.Ground.Uncertain(
-                                ((Caution.Uncertain) evacuation(image).cautions().getFirst())
-                                        .doubts()));
+        assertThat(verdict(scene)).isEqualTo(MemberVerdict.Answer.UNKNOWN);
+        assertThat(MemberVerdict.of(image, "m1").risks()).contains(evacuation(image).risks().getFirst());
     }
 
     @Test
     void unreadWarningsMayHideAnUnavailablePool() {
         scene.unread(UnreadPart.Part.WARNINGS, "database is locked");
-        assertThat(verdict(scene)).isEqualTo(SafeToReboot.Answer.NOW);
-        assertThat(verdict(scene.add(guest("db")))).isEqualTo(SafeToReboot.Answer.UNKNOWN);
+        assertThat(verdict(scene)).isEqualTo(MemberVerdict.Answer.NOW);
+        assertThat(verdict(scene.add(guest("db")))).isEqualTo(MemberVerdict.Answer.UNKNOWN);
     }
 
     @Test
@@ -289,7 +284,7 @@ class StartForecastTest {
         "udp:[::]:53, AFTER_EVACUATION",
         "unix:@web, AFTER_EVACUATION"
     })
-    void aProxyMayListenOnAnAddressThatItsTargetLacks(String listen, SafeToReboot.Answer answer) {
+    void aProxyMayListenOnAnAddressThatItsTargetLacks(String listen, MemberVerdict.Answer answer) {
         assertThat(verdict(scene.add(forced("type=proxy", "listen=" + listen)))).isEqualTo(answer);
     }
 
@@ -350,13 +345,13 @@ class StartForecastTest {
                                 .with("security.protection.start", "true"));
         var image = scene.image().withObservation(new StoredBackups(Map.of(DB, 1), Map.of()));
 
-        var plan = RestorePlan.of(image, "m1", RestoreMode.EVERYTHING);
+        var plan = RestoreForecast.of(image, "m1", RestoreMode.EVERYTHING);
 
-        assertThat(describe(ReleasedForecasts.decode(plan).failures()))
+        assertThat(describe(plan.failures()))
                 .containsExactly("CERTAIN setting [m1]", "CERTAIN backups [m1]");
         assertThat(plan.returning().getFirst().meanwhile()).isEqualTo(UserImpact.LEFT_RUNNING);
         assertThat(
-                        ReleasedForecasts.decode(RestorePlan.of(image, "m1", RestoreMode.SKIP))
+                        RestoreForecast.of(image, "m1", RestoreMode.SKIP)
                                 .failures())
                 .isEmpty();
     }
@@ -393,12 +388,12 @@ class StartForecastTest {
         return image.withObservation(new Availability(Map.of(item, state)));
     }
 
-    private static SafeToReboot.Answer verdict(Scene cluster) {
-        return SafeToReboot.of(cluster.image(), "m1").answer();
+    private static MemberVerdict.Answer verdict(Scene cluster) {
+        return MemberVerdict.of(cluster.image(), "m1").answer();
     }
 
-    private static EvacuationPlan evacuation(ClusterImage image) {
-        return EvacuationPlan.of(image, "m1", EvacuationMode.AUTOMATIC);
+    private static EvacuationForecast evacuation(ClusterImage image) {
+        return EvacuationForecast.of(image, "m1", EvacuationMode.AUTOMATIC);
     }
 
     private static List<UserImpact> impacts(ClusterImage image) {
@@ -406,7 +401,7 @@ class StartForecastTest {
     }
 
     private static List<String> risks(ClusterImage image) {
-        return describe(ReleasedForecasts.decode(evacuation(image)).failures());
+        return describe(evacuation(image).failures());
     }
 
     private static List<String> describe(List<StartRisk> risks) {

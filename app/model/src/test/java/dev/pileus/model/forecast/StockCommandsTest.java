@@ -2,8 +2,8 @@ package dev.pileus.model.forecast;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
-import dev.pileus.model.forecast.maintenance.RestorePlan;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
+import dev.pileus.model.forecast.maintenance.RestoreForecast;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,7 +25,7 @@ class StockCommandsTest {
             Software software, String remote, String member, EvacuationMode mode, String command) {
         var image = Scene.of(software, member, "m2", "m3").image();
 
-        assertThat(EvacuationPlan.of(image, member, mode, remote).steps())
+        assertThat(EvacuationForecast.of(image, member, mode, remote).steps())
                 .extracting(PlanStep::command)
                 .containsExactly(command);
     }
@@ -33,7 +33,7 @@ class StockCommandsTest {
     @Test
     void restoresLikewise() {
         var image = Scene.of(Software.INCUS_NEWEST, "@x/y z", "m2").image();
-        var step = RestorePlan.of(image, "@x/y z", RestoreMode.SKIP, "prod").steps().getFirst();
+        var step = RestoreForecast.of(image, "@x/y z", RestoreMode.SKIP, "prod").steps().getFirst();
 
         assertThat(step.command()).isEqualTo("incus cluster restore 'prod:@x/y z' --action=skip");
         assertThat(step.request()).isEqualTo("POST /1.0/cluster/members/%40x%2Fy%20z/state");

@@ -11,7 +11,7 @@ import dev.pileus.model.forecast.Destination.NoMemberFits;
 import dev.pileus.model.forecast.Destination.NotPredictable;
 import dev.pileus.model.forecast.Destination.Obstruction;
 import dev.pileus.model.forecast.Destination.OneOf;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -192,7 +192,7 @@ class TargetTest {
         assertThat(targets(scene.running("m1", "a")))
                 .containsExactly(
                         new NoMemberFits(List.of(new Misfit("m2", Obstruction.UPGRADING, ""))));
-        assertThat(EvacuationPlan.of(scene.image(), "m2", EvacuationMode.AUTOMATIC).obstacles())
+        assertThat(EvacuationForecast.of(scene.image(), "m2", EvacuationMode.AUTOMATIC).obstacles())
                 .contains(new Destination.Obstacle.Upgrading("m2"));
     }
 
@@ -268,7 +268,7 @@ class TargetTest {
         return plan(scene).instances().stream().map(InstanceForecast::destination).toList();
     }
 
-    private static EvacuationPlan plan(Scene scene) {
-        return EvacuationPlan.of(scene.image(), "m1", EvacuationMode.AUTOMATIC);
+    private static EvacuationForecast plan(Scene scene) {
+        return EvacuationForecast.of(scene.image(), "m1", EvacuationMode.AUTOMATIC);
     }
 }

@@ -2,16 +2,18 @@ package dev.pileus.model.forecast;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
+import java.util.Map;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Reachability;
 import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.UnreadPart.Part;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.RemovalForecast;
-import dev.pileus.model.forecast.maintenance.SafeToReboot;
-import dev.pileus.model.forecast.maintenance.SafeToReboot.Answer;
-import dev.pileus.model.forecast.maintenance.SafeToReboot.Ground;
+import dev.pileus.model.forecast.maintenance.MemberVerdict;
+import dev.pileus.model.forecast.maintenance.MemberVerdict.Answer;
+import dev.pileus.model.forecast.maintenance.Ground;
 import dev.pileus.model.forecast.status.FailureTexts;
 import dev.pileus.model.forecast.status.QuorumTexts;
 import dev.pileus.model.forecast.status.RebootWords;
@@ -179,7 +181,7 @@ class VerdictPropertiesTest {
     void aRebootIsSafeExactlyIfTheOtherAnsweringVotersAreAMajority(@ForAll("worlds") World world) {
         var image = world.image();
         for (int i = 0; i < world.members().size(); i++) {
-            var verdict = SafeToReboot.of(image, "m" + i);
+            var verdict = MemberVerdict.of(image, "m" + i);
             boolean proven =
                     world.view() == View.WHOLE
                             && world.members().get(i).evidence() == Evidence.ANSWERS
@@ -188,7 +190,7 @@ class VerdictPropertiesTest {
             assertThat(verdict.answer() == Answer.NOW).as("m%d: %s", i, verdict).isEqualTo(proven);
             assertThat(RebootWords.tone(verdict.answer()) == Tone.OK).isEqualTo(proven);
             if (verdict.answer() == Answer.UNKNOWN) {
-                assertThat(verdict.grounds()).singleElement().isInstanceOf(Ground.Uncertain.class);
+                assertThat(List.of(verdict.database(), verdict.instances())).filteredOn(aspect -> aspect.answer() == Answer.UNKNOWN).isNotEmpty().allSatisfy(aspect -> assertThat(aspect.grounds()).singleElement().isInstanceOf(Ground.Uncertain.class));
             }
         }
     }
@@ -209,7 +211,7 @@ class VerdictPropertiesTest {
     void anEvacuationIsGreenOnlyIfTheMemberMayGoDownAfterwards(@ForAll("worlds") World world) {
         var image = world.image();
         for (int i = 0; i < world.members().size(); i++) {
-            var plan = EvacuationPlan.of(image, "m" + i, EvacuationMode.AUTOMATIC);
+            var plan = EvacuationForecast.of(image, "m" + i, EvacuationMode.AUTOMATIC);
             boolean handsOver = world.software() == Software.LXD_6_9;
             if (!handsOver) {
                 assertThat(QuorumTexts.of(plan.member(), plan.quorum()).tone() == Tone.OK)
@@ -224,7 +226,7 @@ class VerdictPropertiesTest {
         var image = world.image();
         boolean offline = image.leader().orElseThrow().condition() == MemberStatus.OFFLINE;
 
-        assertThat(offline && RemovalForecast.of(image, "m0", "").obstacles().isEmpty()).isFalse();
+        assertThat(offline && RemovalForecast.of(image, "m0", Optional.of(Map.of()), "").obstacles().isEmpty()).isFalse();
     }
 
     @Property(seed = SEED, tries = TRIES)
@@ -233,7 +235,7 @@ class VerdictPropertiesTest {
         var voters = image.members().stream().filter(one -> one.member().isVoter()).toList();
         for (var voter : voters) {
             if (voters.size() > 1
-                    && RemovalForecast.of(image, voter.name(), "").obstacles().isEmpty()) {
+                    && RemovalForecast.of(image, voter.name(), Optional.of(Map.of()), "").obstacles().isEmpty()) {
                 long others =
                         voters.stream().filter(one -> !one.equals(voter) && one.answers()).count();
                 assertThat(others * 2).isGreaterThan(voters.size() - 1);

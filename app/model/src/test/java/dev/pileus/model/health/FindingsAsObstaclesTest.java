@@ -17,7 +17,7 @@ import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.Software;
-import dev.pileus.model.forecast.maintenance.SafeToReboot;
+import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.model.health.checks.HealthChecks;
 import dev.pileus.model.health.survey.HealthSurvey;
 import dev.pileus.model.instances.InstanceRequest;
@@ -85,7 +85,7 @@ class FindingsAsObstaclesTest {
         assertThat(List.of(MOVE, EVACUATE, power(Power.RESTART)))
                 .map(this::obstacles)
                 .containsOnly("");
-        assertThat(verdict()).isEqualTo(SafeToReboot.Answer.AFTER_EVACUATION);
+        assertThat(verdict()).isEqualTo(MemberVerdict.Answer.AFTER_EVACUATION);
     }
 
     @Test
@@ -98,7 +98,7 @@ class FindingsAsObstaclesTest {
         assertThat(obstacles(MOVE)).contains("keep db from moving", "delete them");
         assertThat(obstacles(new BalanceRequest(List.of(move)))).contains("keep db from moving");
         assertThat(obstacles(EVACUATE)).contains("db could not return to m1");
-        assertThat(verdict()).isEqualTo(SafeToReboot.Answer.NO);
+        assertThat(verdict()).isEqualTo(MemberVerdict.Answer.NO);
         assertThat(List.of(STOP_ALL, power(Power.RESTART), new MemberRequest.Remove("m1")))
                 .map(this::obstacles)
                 .containsOnly("");
@@ -125,7 +125,7 @@ class FindingsAsObstaclesTest {
         assertThat(List.of(MOVE, EVACUATE))
                 .map(this::obstacles)
                 .allMatch(text -> text.contains("do not trust m1"));
-        assertThat(verdict()).isEqualTo(SafeToReboot.Answer.NO);
+        assertThat(verdict()).isEqualTo(MemberVerdict.Answer.NO);
 
         cluster.certificates.add(new Certificate("old", "server", false, List.of(), "", "", "f"));
         assertThat(obstacles(MOVE)).isEmpty();
@@ -207,8 +207,8 @@ class FindingsAsObstaclesTest {
         return InstanceRequest.ChangePower.of(power, image().instances(), false);
     }
 
-    private SafeToReboot.Answer verdict() {
-        return SafeToReboot.of(image(), "m1").answer();
+    private MemberVerdict.Answer verdict() {
+        return MemberVerdict.of(image(), "m1").answer();
     }
 
     private String finding(String code) {

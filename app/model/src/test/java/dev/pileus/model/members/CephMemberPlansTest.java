@@ -2,6 +2,7 @@ package dev.pileus.model.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.forecast.Verdicts;
 import dev.pileus.api.Json;
 import dev.pileus.api.MemberUpdate;
 import dev.pileus.client.ServerClient;
@@ -19,7 +20,7 @@ import dev.pileus.model.forecast.FailureImpact;
 import dev.pileus.model.forecast.FakeCeph;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
-import dev.pileus.model.forecast.maintenance.SafeToReboot;
+import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.model.forecast.status.FailureTexts;
 import dev.pileus.model.forecast.status.RebootWords;
 import dev.pileus.model.members.maintenance.Script;
@@ -64,9 +65,9 @@ class CephMemberPlansTest {
         server.close();
     }
 
-    private MemberRemoval removal() {
+    private RemovalPlan removal() {
         var answer = CephRemovalPlan.ask(client, ceph, scene.image(), "m2");
-        return MemberRemoval.of(
+        return RemovalPlan.of(
                 scene.image(),
                 "m2",
                 Optional.of(Map.of()),
@@ -254,12 +255,12 @@ class CephMemberPlansTest {
 
     @Test
     void callsNoRebootSafe() {
-        var verdict = SafeToReboot.of(scene.image(), "m4");
+        var verdict = MemberVerdict.of(scene.image(), "m4");
 
-        assertThat(verdict.answer()).isEqualTo(SafeToReboot.Answer.UNKNOWN);
-        assertThat(RebootWords.grounds(verdict, ENGLISH)).contains("Ceph was not asked");
-        assertThat(SafeToReboot.of(scene.running("m4", "web").image(), "m4").answer())
-                .isEqualTo(SafeToReboot.Answer.UNKNOWN);
+        assertThat(verdict.answer()).isEqualTo(MemberVerdict.Answer.UNKNOWN);
+        assertThat(Verdicts.reasons(verdict).getFirst()).contains("Ceph was not asked");
+        assertThat(MemberVerdict.of(scene.running("m4", "web").image(), "m4").answer())
+                .isEqualTo(MemberVerdict.Answer.UNKNOWN);
     }
 
     @Test

@@ -3,6 +3,11 @@ package dev.pileus.model.members;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.pileus.model.forecast.Verdicts;
+import dev.pileus.model.members.maintenance.VerdictBriefings;
+import java.util.Optional;
+import java.util.Map;
+import dev.pileus.model.change.Briefing;
 import dev.pileus.api.MemberRole;
 import dev.pileus.api.Product;
 import dev.pileus.api.StatusCode;
@@ -18,10 +23,10 @@ import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.forecast.StockCommands;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.RemovalForecast;
-import dev.pileus.model.forecast.maintenance.RestorePlan;
-import dev.pileus.model.forecast.maintenance.SafeToReboot;
+import dev.pileus.model.forecast.maintenance.RestoreForecast;
+import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.model.forecast.status.FailureTexts;
 import dev.pileus.model.forecast.status.RebootWords;
 import dev.pileus.model.instances.move.InstanceMove;
@@ -64,23 +69,18 @@ class DegradedPlansTest {
     }
 
     private static MaintenancePlan evacuation(Scene scene, String member) {
-        return new MaintenancePlan(
-                EvacuationPlan.of(scene.image(), member, EvacuationMode.AUTOMATIC), COMMANDS);
+        return MaintenancePlan.of(
+                EvacuationForecast.of(scene.image(), member, EvacuationMode.AUTOMATIC), COMMANDS);
     }
 
     private static MaintenancePlan restore(Scene scene, String member) {
-        return new MaintenancePlan(
-                RestorePlan.of(scene.image(), member, RestoreMode.EVERYTHING), COMMANDS);
+        return MaintenancePlan.of(
+                RestoreForecast.of(scene.image(), member, RestoreMode.EVERYTHING), COMMANDS);
     }
 
-    private static MemberRemoval removal(Scene scene, String member) {
-        return new MemberRemoval(
-                RemovalForecast.of(scene.image(), member, ""),
-                List.of(),
-                true,
-                List.of(),
-                true,
-                COMMANDS);
+    private static RemovalPlan removal(Scene scene, String member) {
+        var forecast = RemovalForecast.of(scene.image(), member, Optional.of(Map.of()), "");
+return new RemovalPlan(forecast, COMMANDS, new CephRemovalPlan.None(), false, ServiceWarnings.NONE);
     }
 
     private static InstanceMove move(Scene scene) {
@@ -252,11 +252,10 @@ class DegradedPlansTest {
 
     @Test
     void namesWhatTheEvacuationBeforeARebootDeletes() {
-        var verdict =
-                SafeToReboot.of(three().add(Guest.running("tmp").passing().on("m2")).image(), "m2");
+        var image = three().add(Guest.running("tmp").passing().on("m2")).image();
+var briefing = VerdictBriefings.of(MemberVerdict.of(image, "m2"), image, ENGLISH);
 
-        assertThat(RebootWords.grounds(verdict, ENGLISH))
-                .contains("deleted by the evacuation: tmp.");
+assertThat(text(briefing.lines().stream().map(Briefing.Line::remark).toList())).contains("tmp will be deleted");
     }
 
     @Test
@@ -306,7 +305,7 @@ class DegradedPlansTest {
         "GONE, DANGER, web no longer exists"
     })
     void isGreenOnlyIfTheResultIsAsPlanned(Verdict verdict, Tone tone, String words) {
-        var plan = evacuation(three().running("m1", "web"), "m1").plan();
+        var plan = evacuation(three().running("m1", "web"), "m1").forecast();
         var found = new InstanceResult(new InstanceKey("default", "web"), verdict, "m3", true);
 
         var headline =
@@ -318,7 +317,7 @@ class DegradedPlansTest {
 
     @Test
     void doesNotCallAnUncheckedResultEmpty() {
-        var plan = evacuation(three().running("m1", "web"), "m1").plan();
+        var plan = evacuation(three().running("m1", "web"), "m1").forecast();
 
         var unread = new PlanResult(plan, new Ending.Done(), List.of());
         assertThat(text(OutcomeTexts.of(unread, OutcomeTexts.headline(unread))))
@@ -329,10 +328,10 @@ class DegradedPlansTest {
     @Test
     void doesNotCountTheInstancesOfACrashedDaemonAsStopped() {
         var image = three().add(Guest.running("web").on("m3").status(StatusCode.ERROR)).image();
-        var verdict = SafeToReboot.of(image, "m3");
+        var verdict = MemberVerdict.of(image, "m3");
 
-        assertThat(verdict.answer()).isEqualTo(SafeToReboot.Answer.UNKNOWN);
-        assertThat(RebootWords.grounds(verdict, ENGLISH))
+        assertThat(verdict.answer()).isEqualTo(MemberVerdict.Answer.UNKNOWN);
+        assertThat(Verdicts.reasons(verdict).getFirst())
                 .isEqualTo("The server cannot tell whether web is running.");
         assertThat(ENGLISH.text(FailureTexts.of(FailureImpact.of(image, List.of("m3")))))
                 .contains("1 instance stops: web.");
@@ -367,7 +366,7 @@ class DegradedPlansTest {
     @Test
     void aRestoreIntoAnotherFailureDomainSaysSo() {
         var inPlace = restore(three().status("Evacuated", "m3"), "m3");
-        var moved = new MaintenancePlan(inPlace.plan(), COMMANDS, "rack-z");
+        var moved = new MaintenancePlan(inPlace.forecast(), COMMANDS, "rack-z", false, ServiceWarnings.NONE);
         var caution = Remark.caution("plan.caution.domain", "m3", "rack-z");
 
         assertThat(inPlace.cautions()).isEmpty();

@@ -2,13 +2,13 @@ package dev.pileus.model.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.cluster.state.ApartRules;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
-import dev.pileus.model.forecast.maintenance.Forecaster;
 import dev.pileus.model.members.maintenance.Script;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
@@ -30,8 +30,8 @@ class MaintenanceAttemptTest {
             var attempt =
                     MaintenanceAttempt.run(
                             StepContext.detached(client),
-                            Forecaster.INSTANCE.evacuation(
-                                    image, "m1", EvacuationMode.AUTOMATIC, ""),
+                            EvacuationForecast.of(
+                                    image, "m1", EvacuationMode.AUTOMATIC),
                             _ -> {});
 
             var japanese = new Messages(Language.JAPANESE, Clock.systemUTC());

@@ -23,6 +23,6 @@ class ObservedStatesTest {
     }
 
     private static Map<Object, State> rows(Stage first, Stage second) {
-        return Map.of("a", MemberMaintenance.state(first), "b", MemberMaintenance.state(second));
+        return Map.of("a", MaintenancePlan.state(first), "b", MaintenancePlan.state(second));
     }
 }

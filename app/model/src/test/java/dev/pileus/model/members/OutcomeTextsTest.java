@@ -9,8 +9,7 @@ import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.forecast.StockCommands;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
-import dev.pileus.model.forecast.maintenance.Forecaster;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.members.maintenance.PlanResult;
 import dev.pileus.model.members.maintenance.PlanResult.InstanceResult;
 import dev.pileus.model.members.maintenance.PlanResult.InstanceResult.Verdict;
@@ -88,15 +87,15 @@ class OutcomeTextsTest {
         assertThat(outcome.followUp()).isPresent();
     }
 
-    private static MemberMaintenance evacuation(Scene scene, boolean ceph) {
+    private static MaintenancePlan evacuation(Scene scene, boolean ceph) {
         var image = scene.image();
-        var forecast = Forecaster.INSTANCE.evacuation(image, "m1", EvacuationMode.AUTOMATIC, "");
-        return new MemberMaintenance(
-                forecast, new StockCommands(image.server().product(), ""), "", ceph);
+        var forecast = EvacuationForecast.of(image, "m1", EvacuationMode.AUTOMATIC);
+        return new MaintenancePlan(
+                forecast, new StockCommands(image.server().product(), ""), "", ceph, ServiceWarnings.NONE);
     }
 
-    private static MaintenanceAttempt completed(MemberMaintenance plan) {
-        var result = new PlanResult(plan.plan(), new PlanResult.Ending.Done(), List.of());
+    private static MaintenanceAttempt completed(MaintenancePlan plan) {
+        var result = new PlanResult(plan.forecast(), new PlanResult.Ending.Done(), List.of());
         return new MaintenanceAttempt(result, OutcomeTexts.headline(result));
     }
 
@@ -114,7 +113,7 @@ class OutcomeTextsTest {
                         .running("m1", "db", "web")
                         .stopped("m1", "old")
                         .image();
-        var plan = EvacuationPlan.of(image, "m1", EvacuationMode.AUTOMATIC);
+        var plan = EvacuationForecast.of(image, "m1", EvacuationMode.AUTOMATIC);
         return new PlanResult(
                 plan, new PlanResult.Ending.Failed("POST", "no volume"), List.of(results));
     }

@@ -16,7 +16,7 @@ import dev.pileus.model.cluster.Peers;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.StockCommands;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.instances.move.InstanceMove;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;
@@ -146,18 +146,17 @@ class ReadBackIT {
         awaitRunning(console, "m1");
         var image =
                 console.awaitImage(
-                        now -> EvacuationPlan.of(now, "m1", EvacuationMode.AUTOMATIC).canRun());
-        var plan = EvacuationPlan.of(image, "m1", EvacuationMode.AUTOMATIC);
-        return new MaintenancePlan(
-                new EvacuationPlan(
+                        now -> EvacuationForecast.of(now, "m1", EvacuationMode.AUTOMATIC).canRun());
+        var plan = EvacuationForecast.of(image, "m1", EvacuationMode.AUTOMATIC);
+        return MaintenancePlan.of(
+                new EvacuationForecast(
                         plan.member(),
                         plan.mode(),
                         plan.instances(),
                         plan.counts(),
                         plan.quorum(),
                         List.of(),
-                        plan.steps(),
-                        plan.obstacles()),
+                        plan.steps(), plan.obstacles(), List.of(), List.of(), List.of(), List.of()),
                 commands(console));
     }
 

@@ -38,12 +38,12 @@ class RemovalConditionsTest {
                 Instant.EPOCH);
     }
 
-    private static MemberRemoval plan(ClusterImage image, StorageVolume... volumes) {
-        return MemberRemoval.of(
+    private static RemovalPlan plan(ClusterImage image, StorageVolume... volumes) {
+        return RemovalPlan.of(
                 image,
                 "m3",
                 Optional.of(Map.of("p", List.of(volumes))),
-                new StockCommands(Product.INCUS, ""));
+                new StockCommands(Product.INCUS, ""), new CephRemovalPlan.None());
     }
 
     private static List<String> obstacles(ClusterImage image, StorageVolume... volumes) {
@@ -80,7 +80,7 @@ class RemovalConditionsTest {
                 .singleElement()
                 .asString()
                 .contains("Repair the pool p");
-        assertThat(plan(withoutPoolOn("m1"), volume("default")).volumes().getFirst().target())
+        assertThat(plan(withoutPoolOn("m1"), volume("default")).forecast().data().volumes().getFirst().target())
                 .contains("m2");
     }
 

@@ -9,7 +9,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.cluster.Peers;
 import dev.pileus.model.cluster.live.FreshImage;
 import dev.pileus.model.forecast.RestoreMode;
-import dev.pileus.model.forecast.maintenance.RestorePlan;
+import dev.pileus.model.forecast.maintenance.RestoreForecast;
 import dev.pileus.model.health.checks.HealthChecks;
 import dev.pileus.model.hosts.HostAccess;
 import dev.pileus.model.members.maintenance.LeaderHeartbeat;
@@ -97,7 +97,7 @@ class ConnectedRebootIT {
             cluster.client("cluster", "evacuate", "--force", "m1");
             var away = instances(cluster);
             var plan =
-                    RestorePlan.of(
+                    RestoreForecast.of(
                             FreshImage.read(
                                     server, HealthChecks.PARTS, LONG, InstantSource.system()),
                             "m1",
@@ -135,7 +135,7 @@ class ConnectedRebootIT {
         }
     }
 
-    private static PlanResult restore(ServerApi server, RestorePlan plan) {
+    private static PlanResult restore(ServerApi server, RestoreForecast plan) {
         return new MaintenanceRun(server).carryOut(plan);
     }
 

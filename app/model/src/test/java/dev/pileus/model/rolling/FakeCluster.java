@@ -15,14 +15,14 @@ import dev.pileus.model.connections.WorkEvents.WorkEvent;
 import dev.pileus.model.forecast.FakeCeph;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.health.survey.CephSurvey;
 import dev.pileus.model.hosts.HostAccess;
 import dev.pileus.model.hosts.HostReply;
 import dev.pileus.model.hosts.Hosts;
 import dev.pileus.model.hosts.services.HostStatements;
 import dev.pileus.model.hosts.services.RecordedHosts;
-import dev.pileus.model.members.MemberMaintenance;
+import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.rolling.MemberRun.Step;
 import dev.pileus.model.rolling.VersionBoard.Standing;
 import dev.pileus.model.text.Phrase;
@@ -56,7 +56,7 @@ final class FakeCluster implements ClusterAccess, HostJobs, InstantSource {
     Optional<SshProblem> tunnel = Optional.empty();
 
     final List<String> names;
-    final List<MemberMaintenance> plans = new ArrayList<>();
+    final List<MaintenancePlan> plans = new ArrayList<>();
 
     /// Such as `REBOOT m2`, in order.
     final List<String> actions = new CopyOnWriteArrayList<>();
@@ -309,9 +309,9 @@ final class FakeCluster implements ClusterAccess, HostJobs, InstantSource {
     }
 
     @Override
-    public synchronized Future<Outcome> start(MemberMaintenance plan, boolean production) {
-        var member = plan.plan().member();
-        boolean leaves = plan.plan() instanceof EvacuationPlan;
+    public synchronized Future<Outcome> start(MaintenancePlan plan, boolean production) {
+        var member = plan.forecast().member();
+        boolean leaves = plan.forecast() instanceof EvacuationForecast;
         act(leaves ? Step.EVACUATE : Step.RESTORE, member);
         plans.add(plan);
         if (!leaves && restoreRefusal.isPresent()) {

@@ -115,7 +115,7 @@ class RollingStartsTest {
 
         assertThat(FakeConsole.texts(plan.cautions()))
                 .contains("1 container may lose hard links and ACLs");
-        var forecast = CapacityRules.evacuationPlan(scene.image(), "m1", plan.request());
+        var forecast = CapacityRules.evacuationForecast(scene.image(), "m1", plan.request());
         var pausing =
                 CapacityRules.warnings(forecast, List.of("m1")).stream()
                         .map(CapacityRules.Warning::remark);

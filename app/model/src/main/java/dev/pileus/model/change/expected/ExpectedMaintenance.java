@@ -6,9 +6,8 @@ import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.change.readback.Reading;
 import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
-import dev.pileus.model.forecast.maintenance.Plan;
 import dev.pileus.model.forecast.start.StartRisk;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
@@ -20,7 +19,7 @@ import java.util.function.Supplier;
 
 /// Expects that a member is evacuated or restored, and that no instance which the plan did not know
 /// runs on an evacuated one.
-public record ExpectedMaintenance(Plan plan) implements Postcondition {
+public record ExpectedMaintenance(MaintenanceForecast forecast) implements Postcondition {
     private static final int SETTLING_SHARE = 20;
 
     /// Returns all expected results of an evacuation or restore.
@@ -28,21 +27,21 @@ public record ExpectedMaintenance(Plan plan) implements Postcondition {
     /// @param took returns how long the operation took, once it has ended
     /// @param judged receives each judgement of an instance, on any thread; empty if it is gone
     public static List<Postcondition> of(
-            MaintenanceForecast<?> forecast,
+            MaintenanceForecast forecast,
             Supplier<Duration> took,
             BiConsumer<InstanceKey, Optional<InstanceGoal.Judgement>> judged) {
-        var plan = forecast.plan();
+        
         var goals = InstanceGoal.of(forecast);
         var terms =
                 new ExpectedInstance.Terms(
-                        plan instanceof EvacuationPlan,
+                        forecast instanceof EvacuationForecast,
                         goals.size() > 1,
                         () -> settling(took.get(), goals.size()),
                         StartRisk.announcing(forecast.risks()),
                         judged);
         var all = new ArrayList<Postcondition>();
-        all.add(new ExpectedMaintenance(plan));
-        if (plan instanceof EvacuationPlan evacuation) {
+        all.add(new ExpectedMaintenance(forecast));
+        if (forecast instanceof EvacuationForecast evacuation) {
             all.addAll(ExpectedVotes.of(evacuation.quorum().afterwards()));
         }
         goals.forEach(goal -> all.add(new ExpectedInstance(goal, terms, null)));
@@ -62,8 +61,8 @@ public record ExpectedMaintenance(Plan plan) implements Postcondition {
 
     @Override
     public Phrase expected() {
-        var kind = plan instanceof EvacuationPlan ? "evacuated" : "online";
-        return Phrase.of("readback.expect." + kind, plan.member());
+        var kind = forecast instanceof EvacuationForecast ? "evacuated" : "online";
+        return Phrase.of("readback.expect." + kind, forecast.member());
     }
 
     /// Covers the heartbeat that a restored member may need to be listed as online.
@@ -74,12 +73,12 @@ public record ExpectedMaintenance(Plan plan) implements Postcondition {
 
     @Override
     public ResultFinding check(Reading now) {
-        var name = plan.member();
+        var name = forecast.member();
         var member =
                 ExpectedVotes.members(now).stream()
                         .filter(one -> one.serverName().equals(name))
                         .findFirst();
-        var wanted = plan instanceof EvacuationPlan ? MemberStatus.EVACUATED : MemberStatus.ONLINE;
+        var wanted = forecast instanceof EvacuationForecast ? MemberStatus.EVACUATED : MemberStatus.ONLINE;
         if (member.filter(one -> one.condition() == wanted).isEmpty()) {
             var status = member.map(ClusterMember::status).orElse("-");
             return ResultFinding.differs(
@@ -88,8 +87,8 @@ public record ExpectedMaintenance(Plan plan) implements Postcondition {
                     .soFar();
         }
         var unplanned =
-                plan instanceof EvacuationPlan
-                        ? InstanceGoal.unplanned(plan, new InstanceReads(now).all().values())
+                forecast instanceof EvacuationForecast
+                        ? InstanceGoal.unplanned(forecast, new InstanceReads(now).all().values())
                         : List.<InstanceKey>of();
         var names = Phrase.firstOf(unplanned.stream().map(InstanceKey::title).toList(), 5, ", ");
         return unplanned.isEmpty()

@@ -5,11 +5,10 @@ import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.Destination;
 import dev.pileus.model.forecast.InstanceForecast;
 import dev.pileus.model.forecast.UserImpact;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
-import dev.pileus.model.forecast.maintenance.Plan;
-import dev.pileus.model.forecast.maintenance.RestorePlan;
-import dev.pileus.model.forecast.maintenance.RestorePlan.ReturnForecast;
+import dev.pileus.model.forecast.maintenance.RestoreForecast;
+import dev.pileus.model.forecast.maintenance.RestoreForecast.ReturnForecast;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -57,10 +56,10 @@ public record InstanceGoal(
 
     /// Returns the instances that run on a plan's member without a goal, e.g. because they were
     /// created after the plan was made.
-    public static List<InstanceKey> unplanned(Plan plan, Collection<Instance> instances) {
-        var known = predicted(plan).stream().map(InstanceGoal::key).collect(Collectors.toSet());
+    public static List<InstanceKey> unplanned(MaintenanceForecast forecast, Collection<Instance> instances) {
+        var known = predicted(forecast).stream().map(InstanceGoal::key).collect(Collectors.toSet());
         return instances.stream()
-                .filter(one -> one.location().equals(plan.member()) && one.isUp())
+                .filter(one -> one.location().equals(forecast.member()) && one.isUp())
                 .sorted(Comparator.comparing(Instance::name))
                 .map(InstanceKey::of)
                 .filter(one -> !known.contains(one))
@@ -92,14 +91,14 @@ public record InstanceGoal(
     /// Returns the expected location and power state of each instance after an evacuation or
     /// restore, in the order in which the server handles them. Omits instances that the plan
     /// deletes.
-    public static List<InstanceGoal> of(MaintenanceForecast<?> forecast) {
-        var plan = forecast.plan();
+    public static List<InstanceGoal> of(MaintenanceForecast forecast) {
+        
         var atRisk =
                 forecast.failures().stream()
                         .flatMap(risk -> risk.instances().stream())
                         .collect(Collectors.toSet());
         // A failed start is no success, even if it was predicted.
-        return predicted(plan).stream()
+        return predicted(forecast).stream()
                 .map(one ->
                         one.upBefore && atRisk.contains(one.key)
                                 ? new InstanceGoal(one.key, one.from, one.to, true, Power.UP)
@@ -108,15 +107,15 @@ public record InstanceGoal(
     }
 
     /// Returns the goals as predicted, in which a start that is at risk may fail.
-    public static List<InstanceGoal> predicted(Plan plan) {
-        var member = plan.member();
-        return switch (plan) {
-            case EvacuationPlan evacuation ->
+    public static List<InstanceGoal> predicted(MaintenanceForecast forecast) {
+        var member = forecast.member();
+        return switch (forecast) {
+            case EvacuationForecast evacuation ->
                     evacuation.instances().stream()
                             .filter(one -> one.meanwhile() != UserImpact.DELETED)
                             .map(one -> of(one, member))
                             .toList();
-            case RestorePlan restore ->
+            case RestoreForecast restore ->
                     Stream.concat(
                                     restore.starting().stream().map(one -> of(one, member)),
                                     restore.returning().stream().map(one -> of(one, member)))

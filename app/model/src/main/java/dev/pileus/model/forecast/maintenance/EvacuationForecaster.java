@@ -1,5 +1,6 @@
 package dev.pileus.model.forecast.maintenance;
 
+import dev.pileus.model.forecast.start.StartRisk;
 import dev.pileus.api.Instance;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
@@ -26,7 +27,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Computes an evacuation plan.
+/// Computes an [EvacuationForecast].
 record EvacuationForecaster(
         ClusterImage image,
         String member,
@@ -35,59 +36,65 @@ record EvacuationForecaster(
         ServerRules rules,
         ScriptletSetup scriptlet) {
     /// Computes what the server does by itself.
-    MaintenanceForecast<EvacuationPlan> byServer() {
-        return plan(
-                scriptlet.isSet()
-                        ? ScriptedEvacuations.of(this, () -> forecasts(List.of()))
-                        : forecasts(List.of()),
-                List.of());
+    EvacuationForecast byServer() {
+        return forecast(simulatedByServer(), List.of(), false);
     }
 
-    /// Computes the plan that also keeps replicas apart. Under a placement scriptlet it only warns,
-    /// since the administrator's scriptlet chooses the targets.
-    MaintenanceForecast<EvacuationPlan> plan() {
-        var stock = byServer();
-        if (Stream.concat(image.instancesOn(member).stream(), Origins.away(image, member).stream())
-                .noneMatch(ReplicaStops::mayHaveRule)) {
-            return stock;
-        }
-        var replicas = new ReplicaPlacement(image, member, rules);
-        var moves =
-                scriptlet.isSet() ? List.<ReplicaMove>of() : replicas.moves(forecasts(List.of()));
-        var forecast = moves.isEmpty() ? stock : plan(forecasts(moves), moves);
-        return new MaintenanceForecast<>(
-                forecast.plan(),
-                ReplicaStops.risks(image, forecast),
-                moves,
-                forecast.shutdowns(),
-                replicas.sharing(forecast.plan().instances()));
+    /// Computes the evacuation that also keeps replicas apart. Under a placement scriptlet it only
+    /// warns, since the administrator's scriptlet chooses the targets.
+    EvacuationForecast forecast() {
+        var byServer = simulatedByServer();
+        boolean hasReplicas =
+                Stream.concat(image.instancesOn(member).stream(), Origins.away(image, member).stream())
+                        .anyMatch(ReplicaStops::mayHaveRule);
+        var moves = hasReplicas && !scriptlet.isSet()
+                        ? new ReplicaPlacement(image, member, rules).moves(byServer)
+                        : List.<ReplicaMove>of();
+        return forecast(moves.isEmpty() ? byServer : simulated(moves), moves, hasReplicas);
     }
 
-    private MaintenanceForecast<EvacuationPlan> plan(
-            List<InstanceForecast> simulated, List<ReplicaMove> moves) {
+    private EvacuationForecast forecast(
+            List<InstanceForecast> simulated, List<ReplicaMove> moves, boolean checksReplicas) {
         var starts = new EvacuationStarts(image, member, rules);
         var forecasts = starts.correct(simulated);
         var quorum = QuorumReader.forecast(image, member, rules.guardsVoters());
-        var shutdowns =
-                moves.stream()
-                        .flatMap(move -> image.instance(move.instance()).stream())
-                        .filter(this::restarts)
-                        .map(ShutdownLimit::beforeForce)
-                        .toList();
-        var plan =
-                new EvacuationPlan(
-                        member,
-                        mode,
-                        forecasts,
-                        counts(forecasts),
-                        quorum,
-                        EvacuationCautions.of(this, forecasts, quorum),
-                        steps(forecasts, moves),
-                        new Obstacles(image, member, rules).toEvacuation(mode));
-        return new MaintenanceForecast<>(plan, starts.risks(), moves, shutdowns, List.of());
+        var risks = new ArrayList<StartRisk>();
+        var sharing = List.<StartRisk>of();
+        if (checksReplicas) {
+            risks.addAll(ReplicaStops.ofEvacuation(image, member, forecasts, moves));
+            sharing = new ReplicaPlacement(image, member, rules).sharing(forecasts, moves);
+        }
+        risks.addAll(starts.risks());
+        return new EvacuationForecast(
+                member,
+                mode,
+                forecasts,
+                counts(forecasts),
+                quorum,
+                EvacuationCautions.of(this, forecasts, quorum),
+                steps(forecasts, moves),
+                new Obstacles(image, member, rules).toEvacuation(mode),
+                risks,
+                moves,
+                shutdowns(moves),
+                sharing);
     }
 
-    private List<InstanceForecast> forecasts(List<ReplicaMove> first) {
+    private List<ShutdownLimit> shutdowns(List<ReplicaMove> moves) {
+        return moves.stream()
+                .flatMap(move -> image.instance(move.instance()).stream())
+                .filter(this::restarts)
+                .map(ShutdownLimit::beforeForce)
+                .toList();
+    }
+
+    private List<InstanceForecast> simulatedByServer() {
+        return scriptlet.isSet()
+                ? ScriptedEvacuations.of(this, () -> simulated(List.of()))
+                : simulated(List.of());
+    }
+
+    private List<InstanceForecast> simulated(List<ReplicaMove> first) {
         var instances = image.instancesOn(member);
         var session =
                 scriptlet.isSet() && !instances.isEmpty()
@@ -122,11 +129,7 @@ record EvacuationForecaster(
         var leaving =
                 Math.toIntExact(
                         forecasts.stream()
-                                .map(InstanceForecast::destination)
-                                .filter(to ->
-                                        to instanceof Destination.Deleted
-                                                || isPlacedElsewhere(to)
-                                                || !to.targets().isEmpty())
+                                .filter(forecast -> forecast.leaves() || forecast.destination() instanceof Destination.Deleted)
                                 .count());
         return image.members().stream()
                 .map(one -> {
@@ -140,11 +143,7 @@ record EvacuationForecaster(
                 .toList();
     }
 
-    /// Returns whether an instance leaves for a member that cannot be predicted.
-    private static boolean isPlacedElsewhere(Destination destination) {
-        return destination instanceof Destination.NotPredictable(var cause)
-                && cause != Destination.Cause.POOL_KIND;
-    }
+    
 
     Map<InstanceKey, Instance> instances() {
         return image.instancesOn(member).stream()

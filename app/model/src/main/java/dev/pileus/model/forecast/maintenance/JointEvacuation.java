@@ -29,7 +29,7 @@ public final class JointEvacuation {
                         .toList();
         for (var member : leaving) {
             for (var one :
-                    Forecaster.INSTANCE.evacuation(image, member, mode, "").plan().instances()) {
+                    EvacuationForecast.of(image, member, mode).instances()) {
                 var instance = image.instance(one.key()).orElseThrow();
                 var predicted = one.destination().targets();
                 boolean holds =

@@ -1,10 +1,10 @@
 package dev.pileus.model.forecast.maintenance;
 
+import dev.pileus.model.forecast.start.StartRisk;
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.Quorum.QuorumForecast;
 import dev.pileus.model.forecast.ServiceDoubts;
-import dev.pileus.model.forecast.maintenance.SafeToReboot.Answer;
-import dev.pileus.model.forecast.maintenance.SafeToReboot.Ground;
 import dev.pileus.model.hosts.services.HostService;
 import dev.pileus.model.hosts.services.ServiceAnswer;
 import dev.pileus.model.text.Phrase;
@@ -17,11 +17,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Whether a member's host may go down: the worst answer of all that depends on it. [SafeToReboot]
-/// is the released view of it.
+/// Whether a member's host may go down: the worst answer of all that depends on it.
 ///
 /// @param rivals the other members in maintenance that must not be down at the same time
 /// @param unread the lists that are not current, and may hide a service or a run
+/// @param risks what makes the evacuation unsafe or interrupts a service; the answer for the
+///   instances counts them
+/// @param evacuation the forecast that the answer rests on; empty if none is needed or possible
 public record MemberVerdict(
         String member,
         QuorumForecast quorum,
@@ -30,9 +32,8 @@ public record MemberVerdict(
         Optional<Phrase> run,
         List<String> rivals,
         Map<HostService, ServiceAnswer> services,
-        List<Doubt> unread) {
-    /// The ground against a reboot during a run, as a case of the released [Ground].
-    public static final Ground RUN = new Ground.RunningOperation("Rolling maintenance");
+        List<Doubt> unread, List<StartRisk> risks, Optional<EvacuationForecast> evacuation) {
+    
 
     /// Orders answers from the best to the worst.
     public static final Comparator<Answer> SEVERITY =
@@ -45,11 +46,29 @@ public record MemberVerdict(
                                     Answer.NO)
                             ::indexOf);
 
+    /// When the host can be rebooted.
+    public enum Answer {
+        NOW,
+        AFTER_EVACUATION,
+        /// The host can be rebooted after the operations that are running on the member have
+        /// finished.
+        WAIT,
+        NO,
+        /// Whether a reboot is safe cannot be determined; a [Ground.Uncertain] says why, if the
+        /// reason is known.
+        UNKNOWN
+    }
+
     /// The answer of the cluster's database, or of its instances.
     public record Aspect(Answer answer, List<Ground> grounds) {
         public static Aspect of(Answer answer, Ground... grounds) {
             return new Aspect(answer, List.of(grounds));
         }
+    }
+
+    /// Assesses a reboot of the named member. The answer is `NO` if it is silent or not a member.
+    public static MemberVerdict of(ClusterImage image, String member) {
+        return RebootReader.read(image, member);
     }
 
     /// Returns the worst answer. During a run, what is unknown does not matter yet.
@@ -60,7 +79,7 @@ public record MemberVerdict(
                                 database.answer(),
                                 instances.answer(),
                                 unread.isEmpty() ? Answer.NOW : Answer.UNKNOWN));
-        services.values().forEach(one -> all.add(answer(one)));
+        services.values().forEach(service -> all.add(answer(service)));
         var worst = Collections.max(all, SEVERITY);
         return run.isPresent() && worst != Answer.NO ? Answer.WAIT : worst;
     }
@@ -69,31 +88,4 @@ public record MemberVerdict(
         return service.isYes() ? Answer.NOW : service.isNo() ? Answer.NO : Answer.UNKNOWN;
     }
 
-    /// Returns the released view, which holds a service's objection as a [Doubt].
-    public SafeToReboot released() {
-        if (database.answer() == Answer.NO) {
-            return new SafeToReboot(Answer.NO, database.grounds(), quorum);
-        }
-        boolean unknown =
-                database.answer() == Answer.UNKNOWN || instances.answer() == Answer.UNKNOWN;
-        var grounds = new ArrayList<Ground>();
-        var doubts = new LinkedHashSet<Doubt>();
-        Stream.of(database, instances)
-                .filter(one -> !unknown || one.answer() == Answer.UNKNOWN)
-                .flatMap(one -> one.grounds().stream())
-                .forEach(ground -> {
-                    if (ground instanceof Ground.Uncertain(var some)) {
-                        doubts.addAll(some);
-                    } else {
-                        grounds.add(ground);
-                    }
-                });
-        doubts.addAll(ServiceDoubts.of(services, List.of(member)));
-        doubts.addAll(unread);
-        if (!doubts.isEmpty()) {
-            grounds.addFirst(new Ground.Uncertain(List.copyOf(doubts)));
-        }
-        run.ifPresent(_ -> grounds.addFirst(RUN));
-        return new SafeToReboot(answer(), grounds, quorum);
     }
-}

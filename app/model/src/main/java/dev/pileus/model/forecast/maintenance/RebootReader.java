@@ -20,8 +20,7 @@ import dev.pileus.model.forecast.ServiceDoubts;
 import dev.pileus.model.forecast.Underway;
 import dev.pileus.model.forecast.UserImpact;
 import dev.pileus.model.forecast.maintenance.MemberVerdict.Aspect;
-import dev.pileus.model.forecast.maintenance.SafeToReboot.Answer;
-import dev.pileus.model.forecast.maintenance.SafeToReboot.Ground;
+import dev.pileus.model.forecast.maintenance.MemberVerdict.Answer;
 import dev.pileus.model.forecast.start.Hazard;
 import dev.pileus.model.forecast.start.StartRisk;
 import dev.pileus.model.hosts.services.HostServices;
@@ -39,7 +38,7 @@ final class RebootReader {
     private final String name;
     private final QuorumForecast quorum;
     private final Set<StartRisk> named = new LinkedHashSet<>();
-    private Optional<MaintenanceForecast<EvacuationPlan>> evacuation = Optional.empty();
+    private Optional<EvacuationForecast> evacuation = Optional.empty();
 
     private RebootReader(ClusterImage image, String name, QuorumForecast quorum) {
         this.image = image;
@@ -50,7 +49,7 @@ final class RebootReader {
     /// Assesses a reboot without assuming that the member hands over its voter role: a reboot needs
     /// no evacuation, and a shutdown hands over only if there are several voters and it has the
     /// time.
-    static RebootAssessment read(ClusterImage image, String name) {
+    static MemberVerdict read(ClusterImage image, String name) {
         var reader = new RebootReader(image, name, QuorumReader.forecast(image, name, false));
         var member = image.member(name).filter(one -> !one.isSilent());
         var unlisted =
@@ -62,17 +61,12 @@ final class RebootReader {
         var unread = new ArrayList<>(ServiceDoubts.unread(image));
         // The profiles hold the lock of a rolling maintenance.
         Doubt.about(image, Part.PROFILES).ifPresent(unread::add);
-        var verdict =
-                new MemberVerdict(
-                        name,
-                        reader.quorum,
-                        member.map(reader::database).orElse(absent),
-                        member.map(reader::instances).orElse(absent),
+        var instances = member.map(reader::instances).orElse(absent);
+return new MemberVerdict(name, reader.quorum, member.map(reader::database).orElse(absent), instances,
                         OwnWork.of(image).headline(),
                         reader.rivals(),
                         HostServices.forReboot(image, List.of(name)),
-                        member.isPresent() ? unread : List.of());
-        return new RebootAssessment(verdict, List.copyOf(reader.named), reader.evacuation);
+                        member.isPresent() ? unread : List.of(), List.copyOf(reader.named), reader.evacuation);
     }
 
     private static Aspect unknown(List<Doubt> doubts) {
@@ -164,10 +158,10 @@ final class RebootReader {
             return Answer.NOW;
         }
         grounds.add(new Ground.RunningInstances(running));
-        var forecast = Forecaster.INSTANCE.evacuation(image, name, EvacuationMode.AUTOMATIC, "");
-        var plan = forecast.plan();
-        if (!plan.canRun()) {
-            grounds.add(new Ground.CannotBeEvacuated(plan.obstacles()));
+        var forecast = EvacuationForecast.of(image, name, EvacuationMode.AUTOMATIC);
+        
+        if (!forecast.canRun()) {
+            grounds.add(new Ground.CannotBeEvacuated(forecast.obstacles()));
             return Answer.NO;
         }
         evacuation = Optional.of(forecast);
@@ -179,10 +173,10 @@ final class RebootReader {
                         .toList();
         // An outage of a published service is named, and does not change the answer.
         Stream.of(services, risks, forecast.outages()).forEach(named::addAll);
-        var staying = which(plan, UserImpact.LEFT_RUNNING);
-        var failing = which(plan, UserImpact.STOPPED_BY_FAILURE);
+        var staying = which(forecast, UserImpact.LEFT_RUNNING);
+        var failing = which(forecast, UserImpact.STOPPED_BY_FAILURE);
         staying.addAll(failing);
-        plan.instances().stream()
+        forecast.instances().stream()
                 .filter(one -> one.destination() instanceof Destination.ScriptletFails)
                 .map(InstanceForecast::key)
                 .filter(key -> !staying.contains(key))
@@ -191,20 +185,13 @@ final class RebootReader {
             grounds.add(new Ground.EvacuationFails(staying));
             return Answer.NO;
         }
-        var deleted = which(plan, UserImpact.DELETED);
-        if (!deleted.isEmpty()) {
-            grounds.add(new Ground.Deleted(deleted));
-        }
-        var stopped = which(plan, UserImpact.STOPPED_UNTIL_RESTORE);
-        if (!stopped.isEmpty()) {
-            grounds.add(new Ground.StoppedMeanwhile(stopped));
-        }
+        
         if (!services.isEmpty() || risks.stream().anyMatch(StartRisk::isCertain)) {
             return Answer.NO;
         }
         var grouped = new Destination.NotPredictable(Destination.Cause.PLACEMENT_GROUP);
         var unplaced =
-                plan.instances().stream()
+                forecast.instances().stream()
                         .filter(one -> one.destination().equals(grouped))
                         .map(InstanceForecast::key)
                         .toList();
@@ -226,9 +213,9 @@ final class RebootReader {
                 : Answer.UNKNOWN;
     }
 
-    private static List<InstanceKey> which(EvacuationPlan plan, UserImpact meanwhile) {
+    private static List<InstanceKey> which(EvacuationForecast forecast, UserImpact meanwhile) {
         var which = new ArrayList<InstanceKey>();
-        plan.instances().stream()
+        forecast.instances().stream()
                 .filter(one -> one.meanwhile() == meanwhile)
                 .map(InstanceForecast::key)
                 .forEach(which::add);

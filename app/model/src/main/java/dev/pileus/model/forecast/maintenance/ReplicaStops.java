@@ -1,5 +1,8 @@
 package dev.pileus.model.forecast.maintenance;
 
+import dev.pileus.model.forecast.maintenance.RestoreForecast.ReturnForecast;
+import java.util.stream.Collectors;
+import dev.pileus.model.forecast.InstanceForecast;
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.StatusCode;
@@ -41,13 +44,12 @@ public record ReplicaStops(Rule rule, List<InstanceKey> stopping, List<Instance>
     ///
     /// @param away the other members that go down, whose replicas do not count as serving
     public static List<ReplicaStops> of(
-            ClusterImage image, MaintenanceForecast<?> forecast, Collection<String> away) {
-        var awaited =
-                forecast.moves().stream()
-                        .filter(ReplicaMove::awaited)
-                        .map(ReplicaMove::instance)
-                        .toList();
-        return of(image, stopped(forecast.plan()), awaited, away);
+            ClusterImage image, MaintenanceForecast forecast, Collection<String> away) {
+        var stopped = switch (forecast) {
+                    case EvacuationForecast evacuation -> leaving(evacuation.instances());
+                    case RestoreForecast restore -> returning(restore.returning());
+                };
+        return of(image, stopped, awaited(forecast.moves()), away);
     }
 
     private static List<ReplicaStops> of(
@@ -87,19 +89,20 @@ public record ReplicaStops(Rule rule, List<InstanceKey> stopping, List<Instance>
                 || !instance.setting(PlacementGroups.KEY).isEmpty();
     }
 
-    private static Set<InstanceKey> stopped(Plan plan) {
-        var stopped = new HashSet<InstanceKey>();
-        switch (plan) {
-            case EvacuationPlan evacuation ->
-                    evacuation.instances().stream()
-                            .filter(one -> !UNINTERRUPTED.contains(one.meanwhile()))
-                            .forEach(one -> stopped.add(one.key()));
-            case RestorePlan restore ->
-                    restore.returning().stream()
-                            .filter(one -> one.meanwhile() != UserImpact.STAYS_UP)
-                            .forEach(one -> stopped.add(one.key()));
-        }
-        return stopped;
+    private static List<InstanceKey> awaited(List<ReplicaMove> moves) {
+        return moves.stream().filter(ReplicaMove::awaited).map(ReplicaMove::instance).toList();
+    }
+
+    /// Returns the instances that an evacuation interrupts.
+    private static Set<InstanceKey> leaving(List<InstanceForecast> instances) {
+        return instances.stream().filter(instance -> !UNINTERRUPTED.contains(instance.meanwhile()))
+                .map(InstanceForecast::key).collect(Collectors.toSet());
+    }
+
+    /// Returns the instances that a restore interrupts.
+    private static Set<InstanceKey> returning(List<ReturnForecast> instances) {
+        return instances.stream().filter(instance -> instance.meanwhile() != UserImpact.STAYS_UP)
+                .map(ReturnForecast::key).collect(Collectors.toSet());
     }
 
     public static boolean isInService(ClusterImage image, String member) {
@@ -108,15 +111,19 @@ public record ReplicaStops(Rule rule, List<InstanceKey> stopping, List<Instance>
                 .isPresent();
     }
 
-    /// Returns a forecast's risks, preceded by one for each service that it may interrupt, and for
-    /// each replica that an earlier evacuation may have left stopped.
-    public static List<StartRisk> risks(ClusterImage image, MaintenanceForecast<?> forecast) {
-        var member = forecast.plan().member();
-        var outages =
-                of(image, forecast, List.of()).stream()
-                        .flatMap(stops -> stops.outage(image, member).stream());
-        var risks = Stream.concat(outages, leftStopped(image, member));
-        return Stream.concat(risks, forecast.risks().stream()).toList();
+    static List<StartRisk> ofEvacuation(ClusterImage image, String member, List<InstanceForecast> instances, List<ReplicaMove> moves) {
+        return risks(image, member, of(image, leaving(instances), awaited(moves), List.of()));
+    }
+
+    static List<StartRisk> ofRestore(ClusterImage image, String member, List<ReturnForecast> instances) {
+        return risks(image, member, of(image, returning(instances), List.of(), List.of()));
+    }
+
+    /// Returns a risk for each service that may be interrupted, and for each replica that an earlier
+    /// evacuation may have left stopped.
+    private static List<StartRisk> risks(ClusterImage image, String member, List<ReplicaStops> rules) {
+        var outages = rules.stream().flatMap(stops -> stops.outage(image, member).stream());
+        return Stream.concat(outages, leftStopped(image, member)).toList();
     }
 
     /// Omits the replicas that the server has stopped, since a restore starts them or warns.

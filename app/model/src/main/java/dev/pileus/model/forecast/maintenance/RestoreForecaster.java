@@ -18,7 +18,7 @@ import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.forecast.UserImpact;
 import dev.pileus.model.forecast.maintenance.LeftoverInstances.AutoStart;
 import dev.pileus.model.forecast.maintenance.LeftoverInstances.Origins;
-import dev.pileus.model.forecast.maintenance.RestorePlan.ReturnForecast;
+import dev.pileus.model.forecast.maintenance.RestoreForecast.ReturnForecast;
 import dev.pileus.model.forecast.start.ArrivalMode;
 import dev.pileus.model.forecast.start.StartForecast;
 import java.util.ArrayList;
@@ -28,10 +28,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Computes a restore plan.
+/// Computes a [RestoreForecast].
 record RestoreForecaster(
         ClusterImage image, String member, RestoreMode mode, String remote, ServerRules rules) {
-    MaintenanceForecast<RestorePlan> plan() {
+    RestoreForecast forecast() {
         var away = Origins.away(image, member);
         boolean skips = mode == RestoreMode.SKIP;
         var starts = new StartForecast(image);
@@ -41,21 +41,10 @@ record RestoreForecaster(
                 skips
                         ? List.<ReturnForecast>of()
                         : away.stream().map(one -> returning(one, starts)).toList();
-        var keys = starting.stream().map(InstanceKey::of).toList();
-        var counts = counts(returning);
-        var obstacles = new Obstacles(image, member, rules).toRestore(mode, away);
-        var plan =
-                new RestorePlan(
-                        member,
-                        mode,
-                        returning,
-                        keys,
-                        counts,
-                        cautions(away),
-                        List.of(step()),
-                        obstacles);
-        var risks = ReplicaStops.risks(image, new MaintenanceForecast<>(plan, starts.risks()));
-        return new MaintenanceForecast<>(plan, risks);
+        var risks = new ArrayList<>(ReplicaStops.ofRestore(image, member, returning));
+        risks.addAll(starts.risks());
+        return new RestoreForecast(member, mode, returning, starting.stream().map(InstanceKey::of).toList(), counts(returning), cautions(away), List.of(step()),
+                new Obstacles(image, member, rules).toRestore(mode, away), risks);
     }
 
     private static List<Instance> inServerOrder(Stream<Instance> instances) {

@@ -3,7 +3,6 @@ package dev.pileus.model.forecast.status;
 import dev.pileus.model.cluster.live.LinkTexts;
 import dev.pileus.model.forecast.Caution;
 import dev.pileus.model.forecast.Destination.Obstacle;
-import dev.pileus.model.forecast.maintenance.ReleasedForecasts;
 import dev.pileus.model.forecast.scriptlet.ScriptletTexts;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -80,11 +79,7 @@ public final class CautionTexts {
                             Phrase.of("placement.caution.unsure", InstanceTexts.names(unsure)),
                             ScriptletTexts.explained(why));
             case Caution.Uncertain(var doubts) ->
-                    ReleasedForecasts.remark(doubts)
-                            .or(() ->
-                                    caution(
-                                            Phrase.of("plan.caution.uncertain"),
-                                            DoubtTexts.of(doubts)));
+                    caution(Phrase.of("plan.caution.uncertain"), DoubtTexts.of(doubts));
             case Caution.StaleImage() -> caution(Phrase.of("plan.caution.stale"));
             case Caution.HolderOffline(var held, var holder) ->
                     caution(

@@ -4,7 +4,6 @@ import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.forecast.Doubt;
-import dev.pileus.model.forecast.maintenance.ReleasedForecasts;
 import dev.pileus.model.text.OversizeTexts;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -37,9 +36,7 @@ public final class DoubtTexts {
             case Doubt.Restricted() -> Phrase.of("status.doubt.restricted");
             case Doubt.Pending(var part) -> Phrase.of("status.doubt.pending", name(part));
             case Doubt.Unread(var part) ->
-                    ReleasedForecasts.remark(List.of(doubt))
-                            .map(Remark::sentences)
-                            .orElseGet(() -> unread(part));
+                    unread(part);
             case Doubt.NoConsent(var service) -> Phrase.of("services.unconfirmed", service.title());
             case Doubt.CephUnasked(var members) ->
                     Phrase.of("status.doubt.ceph", Phrase.firstOf(members, MOST, ", "));

@@ -1,5 +1,6 @@
 package dev.pileus.model.forecast.status;
 
+import dev.pileus.model.cluster.ImageTexts;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.forecast.Doubt;

@@ -1,11 +1,12 @@
 package dev.pileus.model.forecast.status;
 
+import java.util.ArrayList;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.forecast.maintenance.MemberVerdict;
-import dev.pileus.model.forecast.maintenance.SafeToReboot;
-import dev.pileus.model.forecast.maintenance.SafeToReboot.Answer;
-import dev.pileus.model.forecast.maintenance.SafeToReboot.Ground;
+import dev.pileus.model.forecast.maintenance.MemberVerdict;
+import dev.pileus.model.forecast.maintenance.MemberVerdict.Answer;
+import dev.pileus.model.forecast.maintenance.Ground;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -40,44 +41,42 @@ public final class RebootWords {
         };
     }
 
-    /// Returns the reasons for the verdict, one sentence each.
-    public static String grounds(SafeToReboot verdict, Messages messages) {
-        return Stream.concat(
-                        verdict.quorum().now().state() == Quorum.State.LOST
-                                        && verdict.grounds()
-                                                .contains(new Ground.QuorumWouldBeLost())
-                                ? Stream.of(Phrase.of("status.fails.lost"))
-                                : verdict.grounds().stream().map(RebootWords::ground),
-                        database(verdict).stream())
-                .map(messages::text)
-                .distinct()
-                .collect(Collectors.joining(messages.text("inspector.reboot.join")));
+    /// Returns the reasons for the database's answer, one sentence each.
+    static Phrase database(MemberVerdict verdict) {
+        var database = verdict.database();
+        var sentences = new ArrayList<Phrase>();
+        if (verdict.quorum().now().state() == Quorum.State.LOST
+                && database.grounds().contains(new Ground.QuorumWouldBeLost())) {
+            sentences.add(Phrase.of("status.fails.lost"));
+        } else {
+            database.grounds().forEach(ground -> sentences.add(ground(ground)));
+        }
+        var down = verdict.quorum().ifDown();
+        if (database.answer() == Answer.NOW && down.state() == Quorum.State.SAFE) {
+            sentences.add(Phrase.of("inspector.reboot.quorum", down.online(), down.voters()));
+        }
+        return joined(sentences);
     }
 
-    private static List<Phrase> database(SafeToReboot verdict) {
-        var down = verdict.quorum().ifDown();
-        boolean works =
-                verdict.answer() != Answer.NO
-                        && verdict.answer() != Answer.UNKNOWN
-                        && down.state() == Quorum.State.SAFE;
-        return works
-                ? List.of(Phrase.of("inspector.reboot.quorum", down.online(), down.voters()))
-                : List.of();
+    /// Returns the reasons for the answer about the instances, one sentence each.
+    static Phrase instances(MemberVerdict verdict) {
+        return joined(verdict.instances().grounds().stream().map(RebootWords::ground).toList());
+    }
+
+    private static Phrase joined(List<Phrase> sentences) {
+        return new Phrase.Told(messages -> sentences.stream().map(messages::text).distinct()
+                .collect(Collectors.joining(messages.text("inspector.reboot.join"))));
     }
 
     private static Phrase ground(Ground ground) {
         return switch (ground) {
             case Ground.RunningInstances(int count) ->
                     Phrase.of("inspector.reboot.instances", count);
-            case Ground.RunningOperation _ when ground.equals(MemberVerdict.RUN) ->
-                    Phrase.of("status.reboot.rolling");
+            
             case Ground.RunningOperation(String description) ->
                     Phrase.of("inspector.reboot.operation", description);
             case Ground.Underway() -> Phrase.of("inspector.reboot.underway");
-            case Ground.StoppedMeanwhile(var instances) ->
-                    Phrase.of("inspector.reboot.stopped", instances.size(), names(instances));
-            case Ground.Deleted(var instances) ->
-                    Phrase.of("inspector.reboot.deleted", names(instances));
+            
             case Ground.CannotBeEvacuated(var _) -> Phrase.of("inspector.reboot.stuck");
             case Ground.EvacuationFails(var instances) ->
                     Phrase.of("inspector.reboot.fails", instances.size(), names(instances));

@@ -1,9 +1,9 @@
 package dev.pileus.model.forecast.status;
 
 import dev.pileus.model.forecast.maintenance.MemberVerdict;
-import dev.pileus.model.forecast.maintenance.SafeToReboot;
-import dev.pileus.model.forecast.maintenance.SafeToReboot.Answer;
-import dev.pileus.model.forecast.maintenance.SafeToReboot.Ground;
+import dev.pileus.model.forecast.maintenance.MemberVerdict;
+import dev.pileus.model.forecast.maintenance.MemberVerdict.Answer;
+import dev.pileus.model.forecast.maintenance.Ground;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -54,15 +54,15 @@ public record VerdictRow(Phrase title, Answer answer, Phrase ground, Optional<In
         // The ground of an offline member speaks of its instances, not of the database.
         boolean offline = database.grounds().contains(new Ground.MemberOffline());
         if (!offline) {
-            var grounds = new Phrase.Told(messages -> databaseGrounds(verdict, messages));
-            rows.add(row("database", database.answer(), grounds));
+            
+            rows.add(row("database", database.answer(), RebootWords.database(verdict)));
         }
         var instances = verdict.instances();
         if (instances.grounds().isEmpty()) {
             rows.add(row("instances", instances.answer(), Phrase.of("services.noInstances")));
         } else if (offline || !instances.equals(database)) {
-            var grounds = new Phrase.Told(messages -> instanceGrounds(verdict, messages));
-            rows.add(row("instances", instances.answer(), grounds));
+            
+            rows.add(row("instances", instances.answer(), RebootWords.instances(verdict)));
         }
         verdict.services()
                 .forEach((service, one) ->
@@ -77,26 +77,6 @@ public record VerdictRow(Phrase title, Answer answer, Phrase ground, Optional<In
         }
         rows.sort(Comparator.comparing(VerdictRow::answer, MemberVerdict.SEVERITY.reversed()));
         return rows;
-    }
-
-    private static String databaseGrounds(MemberVerdict verdict, Messages messages) {
-        var database = verdict.database();
-        return RebootWords.grounds(
-                new SafeToReboot(database.answer(), database.grounds(), verdict.quorum()),
-                messages);
-    }
-
-    /// Leaves out the instances that stop or are deleted, which are effects with lines of their
-    /// own.
-    private static String instanceGrounds(MemberVerdict verdict, Messages messages) {
-        var grounds =
-                verdict.instances().grounds().stream()
-                        .filter(ground -> !(ground instanceof Ground.StoppedMeanwhile))
-                        .filter(ground -> !(ground instanceof Ground.Deleted))
-                        .toList();
-        // The words for an unknown answer leave out the quorum, which has its own row.
-        return RebootWords.grounds(
-                new SafeToReboot(Answer.UNKNOWN, grounds, verdict.quorum()), messages);
     }
 
     private static VerdictRow row(String title, Answer answer, Phrase ground) {

@@ -33,15 +33,7 @@ public final class ClusterChecks {
         return MicroCloud.joinObstacle(cluster).map(CLUSTER::obstacle);
     }
 
-    /// Returns whether to point to a replacement: the member does not answer, and neither it nor
-    /// the cluster rules one out.
-    public static boolean offersReplacement(ClusterImage cluster, String name) {
-        return cluster.member(name)
-                        .filter(member -> member.isSilent() && !member.hasManagedCeph())
-                        .filter(member -> !OfflineLeader.is(member))
-                        .isPresent()
-                && obstacle(cluster).isEmpty();
-    }
+    
 
     public static List<JoinCheck> groups(ClusterImage cluster, List<String> groups) {
         return groups.stream()
@@ -70,7 +62,7 @@ public final class ClusterChecks {
                         new CephRemovalPlan.None());
         var checks = new ArrayList<>(plan.obstacles().stream().map(topic::obstacle).toList());
         plan.onlyCopies().map(topic::warning).ifPresent(checks::add);
-        if (!plan.imagesKnown()) {
+        if (!plan.forecast().data().imagesKnown()) {
             checks.add(topic.warning(Remark.caution("members.forget.images.unknown")));
         }
         return checks;

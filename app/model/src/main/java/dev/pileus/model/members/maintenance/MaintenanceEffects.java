@@ -14,10 +14,10 @@ import dev.pileus.model.forecast.InstanceForecast;
 import dev.pileus.model.forecast.InstancePrediction;
 import dev.pileus.model.forecast.Reason;
 import dev.pileus.model.forecast.UserImpact;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
 import dev.pileus.model.forecast.maintenance.ReplicaStops;
-import dev.pileus.model.forecast.maintenance.RestorePlan;
+import dev.pileus.model.forecast.maintenance.RestoreForecast;
 import dev.pileus.model.forecast.start.ArrivalMode;
 import dev.pileus.model.forecast.start.Hazard;
 import dev.pileus.model.forecast.start.StartForecast;
@@ -43,40 +43,40 @@ public final class MaintenanceEffects {
     /// The most instances, and the most members for each, that are tried for a remedy.
     private static final int MOST_TRIED = 3;
 
-    private final MaintenanceForecast<?> forecast;
+    private final MaintenanceForecast forecast;
     private final ClusterImage image;
     private final List<Effect> effects = new ArrayList<>();
     private final Set<InstanceKey> stopped = new LinkedHashSet<>();
 
-    private MaintenanceEffects(MaintenanceForecast<?> forecast, ClusterImage image) {
+    private MaintenanceEffects(MaintenanceForecast forecast, ClusterImage image) {
         this.forecast = forecast;
         this.image = image;
     }
 
     /// Returns all effects of a forecast; does not block.
-    public static List<Effect> of(MaintenanceForecast<?> forecast, ClusterImage image) {
+    public static List<Effect> of(MaintenanceForecast forecast, ClusterImage image) {
         var reader = new MaintenanceEffects(forecast, image);
-        switch (forecast.plan()) {
-            case EvacuationPlan plan -> {
-                reader.addEvacuation(plan, Kind.DOWN_UNTIL_RESTORE);
-                reader.addDatabase(plan);
+        switch (forecast) {
+            case EvacuationForecast evacuation -> {
+                reader.addEvacuation(evacuation, Kind.DOWN_UNTIL_RESTORE);
+                reader.addDatabase(evacuation);
             }
-            case RestorePlan plan -> reader.addRestore(plan);
+            case RestoreForecast restore -> reader.addRestore(restore);
         }
         return List.copyOf(reader.effects);
     }
 
     /// Returns the effects of a removal's evacuation, which no restore follows.
     public static List<Effect> beforeRemoval(
-            MaintenanceForecast<EvacuationPlan> forecast, ClusterImage image) {
+            EvacuationForecast forecast, ClusterImage image) {
         var reader = new MaintenanceEffects(forecast, image);
-        reader.addEvacuation(forecast.plan(), Kind.DOWN);
+        reader.addEvacuation(forecast, Kind.DOWN);
         return List.copyOf(reader.effects);
     }
 
-    private void addEvacuation(EvacuationPlan plan, Kind outage) {
+    private void addEvacuation(EvacuationForecast evacuation, Kind outage) {
         var stops = grounds(Caution.Stops.class);
-        for (var instance : plan.instances()) {
+        for (var instance : evacuation.instances()) {
             RsyncLosses.of(image, instance).ifPresent(effects::add);
             if (instance.meanwhile() == UserImpact.STOPPED_UNTIL_RESTORE) {
                 var effect = Effect.of(outage, Affected.of(instance.key()), "effect.stopped");
@@ -94,12 +94,12 @@ public final class MaintenanceEffects {
                 .forEach(this::offerMove);
     }
 
-    private void addRestore(RestorePlan plan) {
-        for (var instance : plan.returning()) {
+    private void addRestore(RestoreForecast restore) {
+        for (var instance : restore.returning()) {
             RsyncLosses.betweenMembers(image, instance.key()).ifPresent(effects::add);
             addImpact(instance.key(), instance.meanwhile(), instance.running());
         }
-        for (var caution : plan.cautions()) {
+        for (var caution : restore.cautions()) {
             if (caution instanceof Caution.ComeBackStopped(var keys)) {
                 var grounds = grounds(Caution.ComeBackStopped.class);
                 keys.forEach(key -> effects.add(stopped(key, "backStopped").withGrounds(grounds)));
@@ -147,9 +147,9 @@ public final class MaintenanceEffects {
     }
 
     /// Leaves a quorum that is safe, lost or unknown to the plan's verdict.
-    private void addDatabase(EvacuationPlan plan) {
-        var quorum = plan.quorum();
-        var verdict = QuorumTexts.of(plan.member(), quorum);
+    private void addDatabase(EvacuationForecast evacuation) {
+        var quorum = evacuation.quorum();
+        var verdict = QuorumTexts.of(evacuation.member(), quorum);
         if (verdict.tone() == Tone.CAUTION && quorum.afterwards().holds()) {
             var reason =
                     switch (quorum.ifDown().state()) {
@@ -159,7 +159,7 @@ public final class MaintenanceEffects {
                     };
             effects.add(
                     Effect.of(Kind.LESS_MARGIN, Affected.DATABASE, "plan.effect.database")
-                            .because(Phrase.of("plan.effect.why." + reason, plan.member()))
+                            .because(Phrase.of("plan.effect.why." + reason, evacuation.member()))
                             .withGrounds(List.of(verdict)));
         }
     }
@@ -225,10 +225,10 @@ public final class MaintenanceEffects {
     }
 
     private List<Remark> grounds(Class<? extends Caution> type) {
-        var plan = forecast.plan();
-        return plan.cautions().stream()
+        
+        return forecast.cautions().stream()
                 .filter(type::isInstance)
-                .flatMap(caution -> CautionTexts.remark(plan.member(), caution).stream())
+                .flatMap(caution -> CautionTexts.remark(forecast.member(), caution).stream())
                 .toList();
     }
 }

@@ -55,8 +55,8 @@ public final class MaintenanceProgress {
     /// Derives each instance's stage from the progress text of the member's operation and from the
     /// instance's state. Servers start on instances in order but may handle several at once, so an
     /// earlier instance counts as done only when it has moved, started or stopped as planned.
-    public static PlanProgress of(MaintenanceForecast<?> forecast, ClusterImage image) {
-        var present = present(forecast.plan().member(), image);
+    public static PlanProgress of(MaintenanceForecast forecast, ClusterImage image) {
+        var present = present(forecast.member(), image);
         var goals = InstanceGoal.of(forecast);
         boolean known = present.filter(now -> goals.stream().anyMatch(now::isAbout)).isPresent();
         Map<InstanceKey, Instance> instances =

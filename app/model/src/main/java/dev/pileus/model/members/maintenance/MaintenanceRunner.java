@@ -16,9 +16,8 @@ import dev.pileus.model.cluster.state.ShutdownLimit;
 import dev.pileus.model.cluster.state.WaitingRestores;
 import dev.pileus.model.forecast.PlanStep;
 import dev.pileus.model.forecast.PlanStep.Sentence;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
-import dev.pileus.model.forecast.maintenance.Plan;
 import dev.pileus.model.members.maintenance.PlanResult.Ending;
 import dev.pileus.model.text.Phrase;
 import java.net.HttpURLConnection;
@@ -35,7 +34,7 @@ import org.slf4j.LoggerFactory;
 /// @param progress is told what the run does while the server shows no operation
 public record MaintenanceRunner(
         StepContext context,
-        MaintenanceForecast<?> forecast,
+        MaintenanceForecast forecast,
         Duration silence,
         Consumer<Phrase> progress) {
     private static final Logger LOG = LoggerFactory.getLogger(MaintenanceRunner.class);
@@ -56,27 +55,27 @@ public record MaintenanceRunner(
     ///
     /// @throws IllegalArgumentException if the plan has obstacles
     public Report run() {
-        var plan = forecast.plan();
-        if (!plan.canRun()) {
-            throw new IllegalArgumentException("Cannot run: " + plan.obstacles());
+        
+        if (!forecast.canRun()) {
+            throw new IllegalArgumentException("Cannot run: " + forecast.obstacles());
         }
-        if (plan instanceof EvacuationPlan evacuation) {
+        if (forecast instanceof EvacuationForecast evacuation) {
             var failed = new ReplicaMoves(context, evacuation).run(forecast.moves());
             if (failed.isPresent()) {
                 return new Report(check(failed.get().ending()), failed.get().words());
             }
         }
-        var ending = ending(plan);
+        var ending = ending();
         var result =
                 ending instanceof Ending.Done
-                        ? new PlanResult(plan, ending, List.of())
+                        ? new PlanResult(forecast, ending, List.of())
                         : check(ending);
         return new Report(result, Optional.empty());
     }
 
     /// Runs the steps in order and stops at the first one that does not succeed.
-    private Ending ending(Plan plan) {
-        for (var step : plan.steps()) {
+    private Ending ending() {
+        for (var step : forecast.steps()) {
             var ending =
                     step.sentence() instanceof Sentence.Restore(var member, _)
                             ? restore(step, member)
@@ -154,16 +153,16 @@ public record MaintenanceRunner(
     /// Reads once what has become of the instances, for a run that is not read back.
     public PlanResult check(Ending ending) {
         var server = context.server();
-        var plan = forecast.plan();
+        
         if (ending instanceof Ending.NotBegun(var _, var _, Failure.Interrupted _)) {
-            return new PlanResult(plan, ending, List.of());
+            return new PlanResult(forecast, ending, List.of());
         }
         try {
             var members = server.members().list();
             return new PlanCheck(forecast, members, server.instances().list()).result(ending);
         } catch (ClientException unreadable) {
             LOG.warn("What became of the instances could not be read", unreadable);
-            return new PlanResult(plan, ending, List.of());
+            return new PlanResult(forecast, ending, List.of());
         }
     }
 

@@ -6,10 +6,9 @@ import dev.pileus.api.MemberStatus;
 import dev.pileus.model.change.expected.InstanceGoal;
 import dev.pileus.model.change.expected.InstanceGoal.Judgement;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
-import dev.pileus.model.forecast.maintenance.Plan;
-import dev.pileus.model.forecast.maintenance.RestorePlan;
+import dev.pileus.model.forecast.maintenance.RestoreForecast;
 import dev.pileus.model.members.maintenance.PlanResult.Ending;
 import dev.pileus.model.members.maintenance.PlanResult.InstanceResult;
 import dev.pileus.model.members.maintenance.PlanResult.InstanceResult.Verdict;
@@ -23,17 +22,17 @@ import java.util.stream.Stream;
 /// Builds the [PlanResult] of an evacuation or restore that is not read back: one that has failed,
 /// or that a program runs without the runner.
 public final class PlanCheck {
-    private final MaintenanceForecast<?> forecast;
-    private final Plan plan;
+    private final MaintenanceForecast forecast;
+    
     private final Map<String, MemberStatus> members;
     private final Map<InstanceKey, Instance> instances;
 
     PlanCheck(
-            MaintenanceForecast<?> forecast,
+            MaintenanceForecast forecast,
             List<ClusterMember> members,
             List<Instance> instances) {
         this.forecast = forecast;
-        this.plan = forecast.plan();
+        
         this.members =
                 members.stream()
                         .collect(
@@ -49,17 +48,17 @@ public final class PlanCheck {
     PlanResult result(Ending ending) {
         var planned = InstanceGoal.of(forecast).stream().map(this::result).toList();
         var results = Stream.concat(planned.stream(), unplanned(ending)).toList();
-        return new PlanResult(plan, seen(ending, results), results);
+        return new PlanResult(forecast, seen(ending, results), results);
     }
 
     /// Returns the instances that still run on an evacuated member although the plan had no goal
     /// for them, e.g. because they were created after it was made.
     private Stream<InstanceResult> unplanned(Ending ending) {
-        if (!(plan instanceof EvacuationPlan) || !(ending instanceof Ending.Done)) {
+        if (!(forecast instanceof EvacuationForecast) || !(ending instanceof Ending.Done)) {
             return Stream.empty();
         }
-        return InstanceGoal.unplanned(plan, instances.values()).stream()
-                .map(one -> new InstanceResult(one, Verdict.NOT_MOVED, plan.member(), true));
+        return InstanceGoal.unplanned(forecast, instances.values()).stream()
+                .map(one -> new InstanceResult(one, Verdict.NOT_MOVED, forecast.member(), true));
     }
 
     /// Counts an evacuation or restore as done even if its operation was not seen to start or end,
@@ -72,11 +71,11 @@ public final class PlanCheck {
 
     private boolean memberIsAsWanted() {
         var wanted =
-                switch (plan) {
-                    case EvacuationPlan _ -> MemberStatus.EVACUATED;
-                    case RestorePlan _ -> MemberStatus.ONLINE;
+                switch (forecast) {
+                    case EvacuationForecast _ -> MemberStatus.EVACUATED;
+                    case RestoreForecast _ -> MemberStatus.ONLINE;
                 };
-        return members.get(plan.member()) == wanted;
+        return members.get(forecast.member()) == wanted;
     }
 
     private InstanceResult result(InstanceGoal goal) {

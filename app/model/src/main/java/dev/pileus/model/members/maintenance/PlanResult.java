@@ -1,15 +1,15 @@
 package dev.pileus.model.members.maintenance;
 
+import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
 import dev.pileus.client.Failure;
 import dev.pileus.model.change.expected.InstanceGoal;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.forecast.maintenance.Plan;
 import java.util.List;
 
 /// The result of running a plan: how the run ended, and the outcome for each instance.
 ///
 /// @param instances in the plan's order; empty when they could not be read afterwards
-public record PlanResult(Plan plan, Ending ending, List<InstanceResult> instances) {
+public record PlanResult(MaintenanceForecast forecast, Ending ending, List<InstanceResult> instances) {
     public PlanResult {
         instances = List.copyOf(instances);
     }
@@ -29,7 +29,7 @@ public record PlanResult(Plan plan, Ending ending, List<InstanceResult> instance
     /// Returns whether the instances were compared with the plan after the run; false if they could
     /// not be read.
     public boolean isChecked() {
-        return !instances.isEmpty() || InstanceGoal.predicted(plan).isEmpty();
+        return !instances.isEmpty() || InstanceGoal.predicted(forecast).isEmpty();
     }
 
     /// Returns the instances that must be started manually.

@@ -6,7 +6,7 @@ import dev.pileus.model.change.OperationWatch;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.ReplicaMove;
 import dev.pileus.model.instances.move.Relocation;
 import dev.pileus.model.members.maintenance.PlanResult.Ending;
@@ -21,7 +21,7 @@ import java.util.Optional;
 
 /// Makes an evacuation's own moves, one at a time. Each instance gets the server's origin key, as
 /// in the server's evacuation, so that any client's restore brings it back.
-record ReplicaMoves(StepContext context, EvacuationPlan plan) {
+record ReplicaMoves(StepContext context, EvacuationForecast forecast) {
     /// Formats a failure in place of the server's words, which are English too.
     private static final Messages ENGLISH = new Messages(Language.ENGLISH, Clock.systemUTC());
 
@@ -54,7 +54,7 @@ record ReplicaMoves(StepContext context, EvacuationPlan plan) {
         var read = context.server().instances().get(key.project(), key.name());
         var instance = read.value();
         var relocation = new Relocation(key, move.target());
-        if (instance.location().equals(plan.member())) {
+        if (instance.location().equals(forecast.member())) {
             boolean marks = instance.volatileKey(Instance.EVACUATE_ORIGIN).isEmpty();
             if (marks) {
                 mark(instance, read.etag(), true);
@@ -74,7 +74,7 @@ record ReplicaMoves(StepContext context, EvacuationPlan plan) {
     }
 
     private void carry(Relocation relocation, boolean runs) {
-        var action = plan.forecast(relocation.instance()).orElseThrow().action();
+        var action = forecast.forecast(relocation.instance()).orElseThrow().action();
         if (runs && !action.word().equals("live-migrate")) {
             relocation.moveWithRestart(context);
         } else {
@@ -87,7 +87,7 @@ record ReplicaMoves(StepContext context, EvacuationPlan plan) {
     private void unmarkIfHere(InstanceKey key, RuntimeException failure) {
         try {
             var read = context.server().instances().get(key.project(), key.name());
-            if (read.value().location().equals(plan.member())) {
+            if (read.value().location().equals(forecast.member())) {
                 mark(read.value(), read.etag(), false);
             }
         } catch (ClientException | FailedException kept) {
@@ -97,7 +97,7 @@ record ReplicaMoves(StepContext context, EvacuationPlan plan) {
 
     private void mark(Instance instance, String etag, boolean leaves) {
         var config = new HashMap<>(instance.config());
-        config.compute(Instance.EVACUATE_ORIGIN, (_, _) -> leaves ? plan.member() : null);
+        config.compute(Instance.EVACUATE_ORIGIN, (_, _) -> leaves ? forecast.member() : null);
         var update = instance.writable().withConfig(config);
         var accepted =
                 context.server()

@@ -8,7 +8,7 @@ import dev.pileus.model.definitions.RsyncLosses;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.InstancePrediction;
 import dev.pileus.model.forecast.UserImpact;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ public final class RunRestarts {
     private final Set<String> once = new TreeSet<>();
     private final Set<String> byRsync = new TreeSet<>();
 
-    public void add(ClusterImage image, EvacuationPlan plan) {
+    public void add(ClusterImage image, EvacuationForecast plan) {
         var prediction = new InstancePrediction(image);
         for (var one : plan.instances()) {
             var instance = image.instance(one.key()).orElseThrow();

@@ -6,8 +6,7 @@ import dev.pileus.model.change.Briefing.Line;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.forecast.maintenance.MemberVerdict;
-import dev.pileus.model.forecast.maintenance.RebootAssessment;
-import dev.pileus.model.forecast.maintenance.SafeToReboot.Answer;
+import dev.pileus.model.forecast.maintenance.MemberVerdict.Answer;
 import dev.pileus.model.forecast.start.StartRisk;
 import dev.pileus.model.forecast.status.RebootWords;
 import dev.pileus.model.forecast.status.VerdictRow;
@@ -27,15 +26,15 @@ public final class VerdictBriefings {
 
     /// Returns the services that object, the effects of the evacuation, and the services that
     /// agree.
-    public static Briefing of(RebootAssessment assessment, ClusterImage image, Messages messages) {
-        var verdict = assessment.verdict();
+    public static Briefing of(MemberVerdict verdict, ClusterImage image, Messages messages) {
+        
         // The database answers for itself.
         var effects =
-                assessment.evacuation().stream()
+                verdict.evacuation().stream()
                         .flatMap(forecast -> MaintenanceEffects.of(forecast, image).stream())
                         .filter(effect -> !effect.subject().equals(Affected.DATABASE))
                         .toList();
-        var risks = assessment.risks().stream().map(StartRisk::remark).toList();
+        var risks = verdict.risks().stream().map(StartRisk::remark).toList();
         var rows =
                 VerdictRow.of(verdict).stream()
                         .filter(row -> row.answer() != Answer.AFTER_EVACUATION || effects.isEmpty())

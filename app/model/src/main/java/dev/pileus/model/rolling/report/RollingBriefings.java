@@ -1,12 +1,12 @@
 package dev.pileus.model.rolling.report;
 
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.Briefing;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.PlanBriefings;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.forecast.maintenance.Forecaster;
 import dev.pileus.model.instances.move.RiskEffects;
 import dev.pileus.model.members.maintenance.MaintenanceEffects;
 import dev.pileus.model.members.maintenance.RunRestarts;
@@ -46,9 +46,9 @@ public final class RollingBriefings {
                     .isEmpty()) {
                 continue;
             }
-            var forecast = Forecaster.INSTANCE.evacuation(image, member, plan.request().mode(), "");
+            var forecast = EvacuationForecast.of(image, member, plan.request().mode());
             effects.addAll(MaintenanceEffects.of(forecast, image));
-            restarts.add(image, forecast.plan());
+            restarts.add(image, forecast);
             // An effect folds the caution of a single evacuation, which the run words differently.
             forecast.outages()
                     .forEach(risk ->

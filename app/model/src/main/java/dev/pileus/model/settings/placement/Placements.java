@@ -8,7 +8,7 @@ import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.Destination;
 import dev.pileus.model.forecast.PlacementPrediction;
 import dev.pileus.model.forecast.SinglePlacement;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
 import dev.pileus.model.forecast.status.InstanceTexts;
 import dev.pileus.model.text.Phrase;
@@ -37,7 +37,7 @@ final class Placements {
 
     static List<Placed> of(ClusterImage image, TrialCase occasion, ScriptletSetup scriptlet) {
         return switch (occasion.kind()) {
-            case EVACUATION -> of(EvacuationPlan.under(image, occasion.subject(), scriptlet));
+            case EVACUATION -> of(EvacuationForecast.under(image, occasion.subject(), scriptlet));
             case NEW_CONTAINER -> created(image, occasion.subject(), Instance.CONTAINER, scriptlet);
             case NEW_MACHINE ->
                     created(image, occasion.subject(), Instance.VIRTUAL_MACHINE, scriptlet);
@@ -45,12 +45,12 @@ final class Placements {
         };
     }
 
-    private static List<Placed> of(EvacuationPlan plan) {
-        return plan.instances().stream()
+    private static List<Placed> of(EvacuationForecast forecast) {
+        return forecast.instances().stream()
                 .map(one ->
                         new Placed(
                                 one.key(),
-                                plan.member(),
+                                forecast.member(),
                                 new PlacementPrediction(one.destination(), one.scriptlet()),
                                 one.destination() instanceof Destination.NotReached
                                         ? Phrase.of("placement.why.notReached")

@@ -3,7 +3,7 @@ package dev.pileus.model.settings.placement;
 import dev.pileus.api.Project;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.forecast.Caution;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.scriptlet.ScriptletResult;
 import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
 import dev.pileus.model.forecast.scriptlet.ScriptletTexts;
@@ -58,7 +58,7 @@ public final class ScriptletReview {
         var plans =
                 members.stream()
                         .limit(most)
-                        .map(one -> EvacuationPlan.under(image, one, setup))
+                        .map(one -> EvacuationForecast.under(image, one, setup))
                         .toList();
         var remarks = new ArrayList<Remark>();
         failing(plans).ifPresent(remarks::add);
@@ -75,16 +75,16 @@ public final class ScriptletReview {
     }
 
     /// Returns an evacuation plan's warnings about failures of the placement scriptlet.
-    static List<Remark> failures(EvacuationPlan plan) {
+    static List<Remark> failures(EvacuationForecast plan) {
         return plan.cautions().stream()
                 .filter(Caution.ScriptletFailure.class::isInstance)
                 .flatMap(caution -> CautionTexts.remark(plan.member(), caution).stream())
                 .toList();
     }
 
-    private static Optional<Remark> failing(List<EvacuationPlan> plans) {
+    private static Optional<Remark> failing(List<EvacuationForecast> plans) {
         var failing = plans.stream().filter(plan -> !failures(plan).isEmpty()).toList();
-        var names = failing.stream().map(EvacuationPlan::member).toList();
+        var names = failing.stream().map(EvacuationForecast::member).toList();
         boolean certain =
                 failing.stream()
                         .flatMap(plan -> plan.cautions().stream())
@@ -118,7 +118,7 @@ public final class ScriptletReview {
                                 ScriptletTexts.of(verdict.result())));
     }
 
-    private static Optional<Remark> unfinished(List<EvacuationPlan> plans) {
+    private static Optional<Remark> unfinished(List<EvacuationForecast> plans) {
         return plans.stream()
                 .flatMap(plan -> plan.instances().stream())
                 .flatMap(one -> one.scriptlet().stream())

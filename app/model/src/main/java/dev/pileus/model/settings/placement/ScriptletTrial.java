@@ -3,7 +3,7 @@ package dev.pileus.model.settings.placement;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.forecast.Destination;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.scriptlet.ScriptletResult;
 import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
 import dev.pileus.model.forecast.scriptlet.ScriptletTexts;
@@ -87,7 +87,7 @@ public record ScriptletTrial(
         if (occasion.kind() == TrialCase.Kind.EVACUATION) {
             remarks.addAll(
                     ScriptletReview.failures(
-                            EvacuationPlan.under(image, occasion.subject(), setup)));
+                            EvacuationForecast.under(image, occasion.subject(), setup)));
         }
         remarks.addAll(warnings(image, occasion, placed));
         return new ScriptletTrial(rows.toList(), remarks, log(placed), endless.isPresent());

@@ -18,8 +18,7 @@ import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
-import dev.pileus.model.forecast.maintenance.ReleasedForecasts;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.members.maintenance.Script;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
@@ -108,13 +107,13 @@ class ExpectedResultsTest {
     private ReadBack evacuationOfTen() {
         var names = IntStream.range(0, 10).mapToObj(index -> "c" + index).toArray(String[]::new);
         var before = three().running("m1", names).image();
-        var plan = EvacuationPlan.of(before, "m1", EvacuationMode.AUTOMATIC);
+        var plan = EvacuationForecast.of(before, "m1", EvacuationMode.AUTOMATIC);
         var readBack = readBack();
         answer("/1.0/instances", json(before.instances()));
         var expected =
                 readBack.withBaselines(
                         ExpectedMaintenance.of(
-                                ReleasedForecasts.decode(plan),
+                                plan,
                                 () -> Duration.ofSeconds(4),
                                 (_, _) -> {}));
         var after = three().status("Evacuated", "m1").running("m2", names);
@@ -308,11 +307,11 @@ class ExpectedResultsTest {
 
     @Test
     void anEvacuationExpectsItsMemberEvacuatedAndItsInstancesMoved() {
-        var plan = EvacuationPlan.of(three().add(BARE).image(), "m1", EvacuationMode.AUTOMATIC);
+        var plan = EvacuationForecast.of(three().add(BARE).image(), "m1", EvacuationMode.AUTOMATIC);
 
         assertThat(
                         ExpectedMaintenance.of(
-                                ReleasedForecasts.decode(plan), () -> Duration.ZERO, (_, _) -> {}))
+                                plan, () -> Duration.ZERO, (_, _) -> {}))
                 .map(postcondition -> ENGLISH.text(postcondition.expected()))
                 .contains("m1 is evacuated.", "web runs on m2.");
     }
@@ -346,10 +345,10 @@ class ExpectedResultsTest {
 
     @Test
     void anotherTargetIsOnlyNotedForAnEvacuation() {
-        var plan = EvacuationPlan.of(three().add(BARE).image(), "m1", EvacuationMode.AUTOMATIC);
+        var plan = EvacuationForecast.of(three().add(BARE).image(), "m1", EvacuationMode.AUTOMATIC);
         var evacuated =
                 ExpectedMaintenance.of(
-                                ReleasedForecasts.decode(plan), () -> Duration.ZERO, (_, _) -> {})
+                                plan, () -> Duration.ZERO, (_, _) -> {})
                         .getLast();
 
         is(BARE);
@@ -361,7 +360,7 @@ class ExpectedResultsTest {
 
     @Test
     void anInstanceThatThePlanDidNotKnowMustNotRunOnAnEvacuatedMember() {
-        var plan = EvacuationPlan.of(three().image(), "m1", EvacuationMode.AUTOMATIC);
+        var plan = EvacuationForecast.of(three().image(), "m1", EvacuationMode.AUTOMATIC);
         members(three().status("Evacuated", "m1"));
         answer("/1.0/instances", json(List.of(BARE.instance())));
 

@@ -2,6 +2,8 @@ package dev.pileus.model.cluster.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
+import java.util.Map;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Reachability;
 import dev.pileus.model.forecast.Scene;
@@ -30,7 +32,7 @@ class HiddenOutagesTest {
     @ParameterizedTest
     @ValueSource(strings = {"Evacuated", "Evacuating", "Restoring", "Blocked"})
     void aMemberThatFailsForTheThresholdCanBeRemovedByForce(String status) throws Exception {
-        var removal = RemovalForecast.of(await(status, Reachability::failing), "m3", "");
+        var removal = RemovalForecast.of(await(status, Reachability::failing), "m3", Optional.of(Map.of()), "");
 
         assertThat(now).isEqualTo(Instant.EPOCH.plusSeconds(20));
         assertThat(removal.answers()).isFalse();
@@ -61,7 +63,7 @@ class HiddenOutagesTest {
                                         ? Reachability.failing(at)
                                         : Reachability.UNPROBED);
 
-        assertThat(RemovalForecast.of(image, "m3", "").obstacles()).isNotEmpty();
+        assertThat(RemovalForecast.of(image, "m3", Optional.of(Map.of()), "").obstacles()).isNotEmpty();
     }
 
     @Test

@@ -83,8 +83,8 @@ class ObstaclesTest {
 
         assertThat(evacuation(lxd, EvacuationMode.STOP).obstacles())
                 .containsExactly(new Obstacle.EvacuationModeNotOffered(EvacuationMode.STOP));
-        assertThat(EvacuationPlan.modesOf(lxd.image())).containsExactly(EvacuationMode.AUTOMATIC);
-        assertThat(EvacuationPlan.modesOf(scene().image()))
+        assertThat(EvacuationForecast.modesOf(lxd.image())).containsExactly(EvacuationMode.AUTOMATIC);
+        assertThat(EvacuationForecast.modesOf(scene().image()))
                 .containsExactly(
                         EvacuationMode.AUTOMATIC,
                         EvacuationMode.MIGRATE,
@@ -120,11 +120,11 @@ class ObstaclesTest {
 
         assertThat(evacuation(leaving, EvacuationMode.AUTOMATIC).obstacles())
                 .containsExactly(crash);
-        assertThat(RestorePlan.of(returning.image(), "m1", RestoreMode.EVERYTHING).obstacles())
+        assertThat(RestoreForecast.of(returning.image(), "m1", RestoreMode.EVERYTHING).obstacles())
                 .containsExactly(crash);
     }
 
-    private static EvacuationPlan evacuation(Scene scene, EvacuationMode mode) {
-        return EvacuationPlan.of(scene.image(), "m1", mode);
+    private static EvacuationForecast evacuation(Scene scene, EvacuationMode mode) {
+        return EvacuationForecast.of(scene.image(), "m1", mode);
     }
 }

@@ -24,18 +24,18 @@ class RemovalForecastTest {
     void whatLivesThereLeavesFirst() {
         var image = scene().running("m2", "web", "db").image();
 
-        var removal = RemovalForecast.of(image, "m2", "");
+        var removal = RemovalForecast.of(image, "m2", Optional.of(Map.of()), "");
 
         assertThat(removal.evacuation().orElseThrow().instances()).hasSize(2);
         assertThat(removal.staying()).isEmpty();
-        assertThat(removal.after()).isEqualTo(new Quorum(Quorum.State.SAFE, 3, 3, 1));
+        assertThat(removal.votes().after()).isEqualTo(new Quorum(Quorum.State.SAFE, 3, 3, 1));
     }
 
     @Test
     void aDeadMemberTakesItsInstancesWithIt() {
         var image = scene().running("m2", "web").status("Offline", "m2").image();
 
-        var removal = RemovalForecast.of(image, "m2", "");
+        var removal = RemovalForecast.of(image, "m2", Optional.of(Map.of()), "");
 
         assertThat(removal.answers()).isFalse();
         assertThat(removal.evacuation()).isEmpty();
@@ -46,7 +46,7 @@ class RemovalForecastTest {
     void nobodyRemovesTheLastMember() {
         var image = Scene.of(Software.INCUS_6_0_4, "m1").image();
 
-        assertThat(RemovalForecast.of(image, "m1", "").obstacles())
+        assertThat(RemovalForecast.of(image, "m1", Optional.of(Map.of()), "").obstacles())
                 .containsExactly(new Obstacle.LastMember("m1"));
     }
 
@@ -54,7 +54,7 @@ class RemovalForecastTest {
     void withoutQuorumNothingIsRemoved() {
         var image = scene().status("Offline", "m2", "m3").image();
 
-        assertThat(RemovalForecast.of(image, "m2", "").obstacles())
+        assertThat(RemovalForecast.of(image, "m2", Optional.of(Map.of()), "").obstacles())
                 .hasOnlyElementsOfType(Obstacle.QuorumLost.class);
     }
 

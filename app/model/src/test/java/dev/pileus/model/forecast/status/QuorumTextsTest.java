@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import java.time.Clock;
@@ -25,7 +25,7 @@ class QuorumTextsTest {
             })
     void saysWhatBecomesOfAVoteOnLxd6(String members, String member, String expected) {
         var image = Scene.of(Software.LXD_6_9, members.split(" ")).image();
-        var plan = EvacuationPlan.of(image, member, EvacuationMode.AUTOMATIC);
+        var plan = EvacuationForecast.of(image, member, EvacuationMode.AUTOMATIC);
 
         assertThat(ENGLISH.text(QuorumTexts.of(member, plan.quorum()).headline()))
                 .isEqualTo(expected);

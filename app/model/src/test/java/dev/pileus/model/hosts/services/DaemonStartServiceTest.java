@@ -7,8 +7,8 @@ import dev.pileus.model.cluster.state.Availability;
 import dev.pileus.model.cluster.state.MemberConfigs;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
-import dev.pileus.model.forecast.maintenance.SafeToReboot;
-import dev.pileus.model.forecast.maintenance.SafeToReboot.Answer;
+import dev.pileus.model.forecast.maintenance.MemberVerdict;
+import dev.pileus.model.forecast.maintenance.MemberVerdict.Answer;
 import dev.pileus.model.hosts.services.ServiceAnswer.State;
 import java.util.HashMap;
 import java.util.List;
@@ -93,8 +93,8 @@ class DaemonStartServiceTest {
     @Test
     void theVerdictIsUnknownWhileSettingsThatMayMatterAreUnread() {
         var scene = scene(Software.INCUS_NEWEST);
-        assertThat(SafeToReboot.of(scene.image(), "m2").answer()).isEqualTo(Answer.UNKNOWN);
-        assertThat(SafeToReboot.of(with(scene, Map.of()), "m2").answer()).isEqualTo(Answer.NOW);
+        assertThat(MemberVerdict.of(scene.image(), "m2").answer()).isEqualTo(Answer.UNKNOWN);
+        assertThat(MemberVerdict.of(with(scene, Map.of()), "m2").answer()).isEqualTo(Answer.NOW);
         assertThat(state(scene(Software.PILEUS).image())).isEmpty();
     }
 
@@ -104,7 +104,7 @@ class DaemonStartServiceTest {
                 with(
                         scene(Software.INCUS_NEWEST).status("Evacuated", "m2"),
                         Map.of("core.metrics_address", "10.77.0.1:8444"));
-        assertThat(SafeToReboot.of(image, "m2").answer()).isEqualTo(Answer.NO);
+        assertThat(MemberVerdict.of(image, "m2").answer()).isEqualTo(Answer.NO);
         assertThat(HostServices.objections(image, List.of("m2"))).isEmpty();
     }
 

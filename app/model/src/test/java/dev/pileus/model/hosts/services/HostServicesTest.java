@@ -9,7 +9,7 @@ import dev.pileus.model.cluster.state.OvnStates;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
-import dev.pileus.model.forecast.maintenance.SafeToReboot;
+import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.model.health.checks.HealthChecks;
 import dev.pileus.model.health.survey.HealthSurvey;
 import dev.pileus.model.hosts.services.ServiceAnswer.State;
@@ -180,7 +180,7 @@ class HostServicesTest {
         var stated =
                 unstated.withObservation(
                         new HostStatements(Set.of("ceph", "ovn"), "", Optional.empty()));
-        assertThat(SafeToReboot.of(stated, "m2").answer()).isEqualTo(SafeToReboot.Answer.NOW);
+        assertThat(MemberVerdict.of(stated, "m2").answer()).isEqualTo(MemberVerdict.Answer.NOW);
         assertThat(unchecked(unstated)).contains("CEPH_HOSTS", "OVN_DATABASES");
         assertThat(unchecked(stated))
                 .doesNotContain("CEPH_HOSTS", "OVN_DATABASES", "OVN_GATEWAYS", "OTHER_SERVICES");

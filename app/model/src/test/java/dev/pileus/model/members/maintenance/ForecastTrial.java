@@ -2,6 +2,8 @@ package dev.pileus.model.members.maintenance;
 
 import static dev.pileus.model.members.maintenance.Settling.eventually;
 
+import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
+import java.util.Map;
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberRole;
 import dev.pileus.api.Product;
@@ -25,12 +27,10 @@ import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.forecast.UserImpact;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
-import dev.pileus.model.forecast.maintenance.Plan;
-import dev.pileus.model.forecast.maintenance.ReleasedForecasts;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.RemovalForecast;
-import dev.pileus.model.forecast.maintenance.RestorePlan;
-import dev.pileus.model.forecast.maintenance.SafeToReboot;
+import dev.pileus.model.forecast.maintenance.RestoreForecast;
+import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.model.forecast.start.StartRisk;
 import dev.pileus.model.instances.move.InstanceMove;
 import dev.pileus.model.members.MaintenancePlan;
@@ -143,8 +143,8 @@ final class ForecastTrial implements AutoCloseable {
         return new StockCommands(image.server().product(), "");
     }
 
-    private void compareEnding(Plan plan, PlanEnding result) {
-        var risks = ReleasedForecasts.decode(plan).failures();
+    private void compareEnding(MaintenanceForecast plan, PlanEnding result) {
+        var risks = plan.failures();
         expect(
                 tally.count(
                         faulty, risks.stream().map(StartRisk::remark).toList(), result.completed()),
@@ -185,11 +185,11 @@ final class ForecastTrial implements AutoCloseable {
     /// Returns false if the console does not allow it.
     boolean evacuate(String member) {
         var image = planningImage();
-        var plan = EvacuationPlan.of(image, member, EvacuationMode.AUTOMATIC);
+        var plan = EvacuationForecast.of(image, member, EvacuationMode.AUTOMATIC);
         if (!plan.canRun()) {
             return false;
         }
-        var result = run(image, new MaintenancePlan(plan, commands(image)));
+        var result = run(image, MaintenancePlan.of(plan, commands(image)));
         boolean fails =
                 plan.cautions().stream()
                         .anyMatch(one ->
@@ -216,7 +216,7 @@ final class ForecastTrial implements AutoCloseable {
             // Without its bridge the daemon could not start again.
             expect(
                     eventually(() ->
-                            SafeToReboot.of(image(), member).answer() == SafeToReboot.Answer.NO),
+                            MemberVerdict.of(image(), member).answer() == MemberVerdict.Answer.NO),
                     "the reboot is allowed with a listen address on the bridge");
             tally.note("listen address on the bridge");
             cluster.clientAt(member, "config", "unset", "core.metrics_address");
@@ -252,12 +252,12 @@ final class ForecastTrial implements AutoCloseable {
     /// Returns false if the console does not allow it, or says that it will fail.
     boolean restore(String member) {
         var image = planningImage();
-        var plan = RestorePlan.of(image, member, RestoreMode.EVERYTHING);
+        var plan = RestoreForecast.of(image, member, RestoreMode.EVERYTHING);
         if (!plan.canRun()
                 || plan.cautions().stream().anyMatch(Caution.HolderOffline.class::isInstance)) {
             return false;
         }
-        var result = run(image, new MaintenancePlan(plan, commands(image)));
+        var result = run(image, MaintenancePlan.of(plan, commands(image)));
         if (!result.completed()
                 && plan.cautions().stream().anyMatch(ForecastTrial::namesUnlistedInstances)) {
             tally.note("restore failed at an offline member, as cautioned");
@@ -323,8 +323,8 @@ final class ForecastTrial implements AutoCloseable {
 
     private boolean survives(String member) {
         boolean survives = FailureImpact.of(image(), Set.of(member)).after().holds();
-        var answer = SafeToReboot.of(image(), member).answer();
-        expect(survives || answer == SafeToReboot.Answer.NO, "the reboot is called " + answer);
+        var answer = MemberVerdict.of(image(), member).answer();
+        expect(survives || answer == MemberVerdict.Answer.NO, "the reboot is called " + answer);
         return survives;
     }
 
@@ -341,7 +341,7 @@ final class ForecastTrial implements AutoCloseable {
 
     /// Returns false if the console does not allow it without an evacuation.
     boolean remove(String member) {
-        var forecast = RemovalForecast.of(image(), member, "");
+        var forecast = RemovalForecast.of(image(), member, Optional.of(Map.of()), "");
         if (!forecast.obstacles().isEmpty()
                 || !forecast.staying().isEmpty()
                 || forecast.evacuation().isPresent()) {
@@ -361,8 +361,8 @@ final class ForecastTrial implements AutoCloseable {
                 eventually(() ->
                         server.members().list().stream()
                                         .noneMatch(one -> one.serverName().equals(member))
-                                && database.quorum().equals(forecast.after()));
-        expect(met, forecast.after() + ", but " + database.quorum());
+                                && database.quorum().equals(forecast.votes().after()));
+        expect(met, forecast.votes().after() + ", but " + database.quorum());
         var now = settling.instances();
         expect(forecast.lost().stream().noneMatch(now::containsKey), "lost instances still exist");
         compareQuorum();

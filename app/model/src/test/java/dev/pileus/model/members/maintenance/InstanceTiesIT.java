@@ -13,8 +13,7 @@ import dev.pileus.model.cluster.ties.DeviceTie;
 import dev.pileus.model.cluster.ties.NetworkTie;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.StockCommands;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
-import dev.pileus.model.forecast.maintenance.ReleasedForecasts;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.start.Outages;
 import dev.pileus.model.forecast.start.StartRisk;
 import dev.pileus.model.instances.move.InstanceMove;
@@ -121,7 +120,7 @@ class InstanceTiesIT {
         assertThat(Outages.announcesForward(move(image, "web"), "192.0.2.1")).isTrue();
         assertThat(Outages.announcesForward(move(image, "web"), "192.0.2.2")).isFalse();
         assertThat(Outages.announcesForward(move(image, "db"), "192.0.2.2")).isTrue();
-        assertThat(ReleasedForecasts.decode(evacuation(image)).outages())
+        assertThat(evacuation(image).outages())
                 .map(risk ->
                         risk.cause().likelihood()
                                 + " "
@@ -130,7 +129,7 @@ class InstanceTiesIT {
                         "CERTAIN 192.0.2.1\t80/tcp\tties\tm1", "CERTAIN 192.0.2.2\t*\tties\tm1");
 
         cluster.launch("twin", "m2", BridgedGuests.withAddress("10.77.0.50"));
-        assertThat(ReleasedForecasts.decode(evacuation(read(server))).failures())
+        assertThat(evacuation(read(server)).failures())
                 .filteredOn(StartRisk::isCertain)
                 .map(risk -> String.join("\t", risk.cause().arguments()))
                 .containsExactly("10.77.0.50\ttwin");
@@ -148,8 +147,8 @@ class InstanceTiesIT {
                 InstantSource.system());
     }
 
-    private static EvacuationPlan evacuation(ClusterImage image) {
-        return EvacuationPlan.of(image, "m1", EvacuationMode.AUTOMATIC);
+    private static EvacuationForecast evacuation(ClusterImage image) {
+        return EvacuationForecast.of(image, "m1", EvacuationMode.AUTOMATIC);
     }
 
     private static List<Remark> move(ClusterImage image, String name) {

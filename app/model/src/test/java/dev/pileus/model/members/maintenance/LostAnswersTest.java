@@ -2,6 +2,7 @@ package dev.pileus.model.members.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.members.CephRemovalPlan;
 import dev.pileus.api.Json;
 import dev.pileus.api.Product;
 import dev.pileus.model.change.StepContext;
@@ -17,7 +18,7 @@ import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.instances.move.Relocation;
-import dev.pileus.model.members.MemberRemoval;
+import dev.pileus.model.members.RemovalPlan;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.List;
@@ -240,12 +241,11 @@ class LostAnswersTest {
         return new Sample(move::moveWithRestart);
     }
 
-    private static MemberRemoval removal() {
-        return MemberRemoval.of(
+    private static RemovalPlan removal() {
+        return RemovalPlan.of(
                 Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3", "m4").image(),
                 "m4",
-                Optional.of(Map.of()),
-                new StockCommands(Product.INCUS, ""));
+                Optional.of(Map.of()), new StockCommands(Product.INCUS, ""), new CephRemovalPlan.None());
     }
 
     /// Returns a plan whose only step starts an operation, calls `accepted`, and waits.

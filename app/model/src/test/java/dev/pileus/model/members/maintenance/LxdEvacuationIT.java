@@ -9,8 +9,8 @@ import dev.pileus.model.cluster.Peers;
 import dev.pileus.model.cluster.live.FreshImage;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Quorum;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
-import dev.pileus.model.forecast.maintenance.SafeToReboot;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
+import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.model.health.checks.HealthChecks;
 import dev.pileus.model.members.maintenance.PlanResult.InstanceResult.Verdict;
 import dev.pileus.testkit.ClusterOptions;
@@ -67,7 +67,7 @@ class LxdEvacuationIT {
 
             var result =
                     new MaintenanceRun(server)
-                            .carryOut(EvacuationPlan.of(image, "m2", EvacuationMode.AUTOMATIC));
+                            .carryOut(EvacuationForecast.of(image, "m2", EvacuationMode.AUTOMATIC));
 
             assertThat(result.ending()).isInstanceOf(PlanResult.Ending.Failed.class);
             Files.deleteIfExists(obstacle);
@@ -96,14 +96,14 @@ class LxdEvacuationIT {
             }
             await().atMost(Duration.ofMinutes(2))
                     .until(() -> !cluster.clusterMember("m4").database());
-            var plan = EvacuationPlan.of(trial.settledImage(), "m2", EvacuationMode.AUTOMATIC);
+            var plan = EvacuationForecast.of(trial.settledImage(), "m2", EvacuationMode.AUTOMATIC);
             assertThat(plan.quorum().afterwards()).isEqualTo(Quorum.counted(2, 2));
 
             assertThat(trial.evacuate("m2")).isTrue();
 
             var image = trial.settledImage();
             assertThat(Quorum.of(image)).isEqualTo(plan.quorum().afterwards());
-            assertThat(SafeToReboot.of(image, "m3").answer()).isEqualTo(SafeToReboot.Answer.NO);
+            assertThat(MemberVerdict.of(image, "m3").answer()).isEqualTo(MemberVerdict.Answer.NO);
             assertThat(trial.takeMismatches()).isEmpty();
         }
     }

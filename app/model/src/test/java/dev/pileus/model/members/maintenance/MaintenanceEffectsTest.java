@@ -2,6 +2,7 @@ package dev.pileus.model.members.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.api.Instance;
 import dev.pileus.model.balance.moves.BalanceRequest;
 import dev.pileus.model.balance.moves.BalanceRequest.Move;
@@ -25,7 +26,6 @@ import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
-import dev.pileus.model.forecast.maintenance.Forecaster;
 import dev.pileus.model.instances.InstanceRequest;
 import dev.pileus.model.members.Briefings;
 import dev.pileus.model.members.MemberRequest;
@@ -122,7 +122,7 @@ class MaintenanceEffectsTest {
 
     private static Briefing verdict(Scene cluster) {
         var image = cluster.image();
-        return VerdictBriefings.of(Forecaster.INSTANCE.reboot(image, "m1"), image, ENGLISH);
+        return VerdictBriefings.of(MemberVerdict.of(image, "m1"), image, ENGLISH);
     }
 
     @Test

@@ -1,9 +1,8 @@
 package dev.pileus.model.members.maintenance;
 
+import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepContext;
-import dev.pileus.model.forecast.maintenance.Plan;
-import dev.pileus.model.forecast.maintenance.ReleasedForecasts;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
@@ -26,17 +25,17 @@ public final class MaintenanceRun {
     /// operation.
     ///
     /// @throws IllegalArgumentException if the plan has obstacles
-    public PlanResult carryOut(Plan plan) {
+    public PlanResult carryOut(MaintenanceForecast plan) {
         return carryOut(plan, () -> false);
     }
 
     /// Runs the plan as one that the user can cancel.
-    public PlanResult carryOut(Plan plan, BooleanSupplier stopped) {
+    public PlanResult carryOut(MaintenanceForecast plan, BooleanSupplier stopped) {
         var readBack = StepContext.detached(server).readBack();
         var runner =
                 new MaintenanceRunner(
                         new StepContext(server, stopped, _ -> {}, readBack),
-                        ReleasedForecasts.decode(plan),
+                        plan,
                         silence,
                         _ -> {});
         var result = runner.run().result();

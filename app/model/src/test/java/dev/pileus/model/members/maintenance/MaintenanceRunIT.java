@@ -11,9 +11,8 @@ import dev.pileus.model.forecast.Destination;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.UserImpact;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
-import dev.pileus.model.forecast.maintenance.ReleasedForecasts;
-import dev.pileus.model.forecast.maintenance.RestorePlan;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
+import dev.pileus.model.forecast.maintenance.RestoreForecast;
 import dev.pileus.model.members.maintenance.PlanProgress.Stage;
 import dev.pileus.model.members.maintenance.PlanResult.Ending;
 import dev.pileus.model.members.maintenance.PlanResult.InstanceResult;
@@ -103,14 +102,14 @@ class MaintenanceRunIT {
                 live.subscribe(update ->
                         seen.addAll(
                                 MaintenanceProgress.of(
-                                                ReleasedForecasts.decode(plan), update.image())
+                                                plan, update.image())
                                         .stages()
                                         .values()));
                 wentAsPlanned(new MaintenanceRun(server).carryOut(plan));
 
                 await().atMost(TIMEOUT)
                         .until(() ->
-                                MaintenanceProgress.of(ReleasedForecasts.decode(plan), live.image())
+                                MaintenanceProgress.of(plan, live.image())
                                                 .done()
                                         == 3);
                 assertThat(seen).contains(Stage.WAITING, Stage.MOVING, Stage.DONE);
@@ -372,16 +371,16 @@ class MaintenanceRunIT {
         }
     }
 
-    private static EvacuationPlan evacuation(ServerApi server, String member) {
+    private static EvacuationForecast evacuation(ServerApi server, String member) {
         Peers.awaitQuiet(server);
-        return EvacuationPlan.of(Witness.image(server), member, EvacuationMode.AUTOMATIC);
+        return EvacuationForecast.of(Witness.image(server), member, EvacuationMode.AUTOMATIC);
     }
 
-    private static RestorePlan restore(ServerApi server, String member) {
-        return RestorePlan.of(Witness.image(server), member, RestoreMode.EVERYTHING);
+    private static RestoreForecast restore(ServerApi server, String member) {
+        return RestoreForecast.of(Witness.image(server), member, RestoreMode.EVERYTHING);
     }
 
-    private static List<Tuple> destinations(EvacuationPlan plan) {
+    private static List<Tuple> destinations(EvacuationForecast plan) {
         return plan.instances().stream()
                 .map(one -> tuple(one.instance(), one.destination(), one.meanwhile()))
                 .toList();

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.members.maintenance.PlanResult.Ending;
 import dev.pileus.model.members.maintenance.PlanResult.InstanceResult;
 import java.time.Duration;
@@ -32,8 +32,8 @@ class MaintenanceRunTest {
             "[{\"name\":\"a\",\"project\":\"default\",\"location\":\"m2\",\"status_code\":103}]";
     private static final String NOT_MOVED = MOVED.replace("m2", "m1");
 
-    private final EvacuationPlan plan =
-            EvacuationPlan.of(
+    private final EvacuationForecast plan =
+            EvacuationForecast.of(
                     Scene.of(Software.INCUS_6_0_4, "m1", "m2").running("m1", "a").image(),
                     "m1",
                     EvacuationMode.AUTOMATIC);
@@ -97,7 +97,7 @@ class MaintenanceRunTest {
     @Test
     void refusesPlansWithObstacles() {
         var gone =
-                EvacuationPlan.of(
+                EvacuationForecast.of(
                         Scene.of(Software.INCUS_6_0_4, "m2").image(),
                         "m1",
                         EvacuationMode.AUTOMATIC);

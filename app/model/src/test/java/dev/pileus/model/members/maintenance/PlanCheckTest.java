@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.forecast.EvacuationMode;
@@ -13,10 +14,8 @@ import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
-import dev.pileus.model.forecast.maintenance.Plan;
-import dev.pileus.model.forecast.maintenance.ReleasedForecasts;
-import dev.pileus.model.forecast.maintenance.RestorePlan;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
+import dev.pileus.model.forecast.maintenance.RestoreForecast;
 import dev.pileus.model.members.maintenance.PlanResult.Ending;
 import dev.pileus.model.members.maintenance.PlanResult.InstanceResult;
 import dev.pileus.model.members.maintenance.PlanResult.InstanceResult.Verdict;
@@ -124,7 +123,7 @@ class PlanCheckTest {
                         .add(running("a").on("m2").with("volatile.evacuate.origin", "m1"))
                         .add(running("b").on("m3").with("volatile.evacuate.origin", "m1"))
                         .add(stopped("c").with("volatile.last_state.power", "RUNNING"));
-        var plan = RestorePlan.of(before.image(), "m1", RestoreMode.EVERYTHING);
+        var plan = RestoreForecast.of(before.image(), "m1", RestoreMode.EVERYTHING);
         var after =
                 scene().status("Evacuated", "m1")
                         .running("m1", "c")
@@ -143,14 +142,14 @@ class PlanCheckTest {
         return Scene.of(Software.INCUS_6_0_4, "m1", "m2", "m3");
     }
 
-    private static EvacuationPlan evacuation(Scene scene) {
-        return EvacuationPlan.of(scene.image(), "m1", EvacuationMode.AUTOMATIC);
+    private static EvacuationForecast evacuation(Scene scene) {
+        return EvacuationForecast.of(scene.image(), "m1", EvacuationMode.AUTOMATIC);
     }
 
-    private static PlanResult result(Plan plan, Ending ending, Scene after) {
+    private static PlanResult result(MaintenanceForecast plan, Ending ending, Scene after) {
         ClusterImage now = after.image();
         var members = now.members().stream().map(MemberImage::member).toList();
-        return new PlanCheck(ReleasedForecasts.decode(plan), members, now.instances())
+        return new PlanCheck(plan, members, now.instances())
                 .result(ending);
     }
 }

@@ -6,8 +6,7 @@ import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
-import dev.pileus.model.forecast.maintenance.ReleasedForecasts;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.members.maintenance.PlanProgress.Stage;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -15,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PlanProgressTest {
-    private static final EvacuationPlan PLAN =
-            EvacuationPlan.of(
+    private static final EvacuationForecast PLAN =
+            EvacuationForecast.of(
                     scene().running("m1", "a", "b", "c").image(), "m1", EvacuationMode.AUTOMATIC);
 
     @ParameterizedTest
@@ -34,7 +33,7 @@ class PlanProgressTest {
         var image =
                 scene().stopped("m2", "a").running("m1", "b", "c").evacuating("m1", words).image();
 
-        assertThat(MaintenanceProgress.of(ReleasedForecasts.decode(PLAN), image).stages())
+        assertThat(MaintenanceProgress.of(PLAN, image).stages())
                 .containsExactly(
                         Map.entry(key("a"), first),
                         Map.entry(key("b"), second),
@@ -49,7 +48,7 @@ class PlanProgressTest {
                         .evacuating("m1", "Stopping \"b\" in project \"default\"")
                         .image();
 
-        assertThat(MaintenanceProgress.of(ReleasedForecasts.decode(PLAN), image).stages())
+        assertThat(MaintenanceProgress.of(PLAN, image).stages())
                 .containsEntry(key("a"), Stage.DONE);
     }
 
@@ -61,7 +60,7 @@ class PlanProgressTest {
                         .evacuating("m1", "Stopping \"b\" in project \"default\"")
                         .image();
 
-        assertThat(MaintenanceProgress.of(ReleasedForecasts.decode(PLAN), image).stages())
+        assertThat(MaintenanceProgress.of(PLAN, image).stages())
                 .containsEntry(key("a"), Stage.MOVING);
     }
 
@@ -69,12 +68,12 @@ class PlanProgressTest {
     void anInstanceThatRunsElsewhereIsDone() {
         var image = scene().running("m2", "a").running("m1", "b").stopped("m3", "c").image();
 
-        assertThat(MaintenanceProgress.of(ReleasedForecasts.decode(PLAN), image).stages())
+        assertThat(MaintenanceProgress.of(PLAN, image).stages())
                 .containsExactly(
                         Map.entry(key("a"), Stage.DONE),
                         Map.entry(key("b"), Stage.WAITING),
                         Map.entry(key("c"), Stage.WAITING));
-        assertThat(MaintenanceProgress.of(ReleasedForecasts.decode(PLAN), image).done())
+        assertThat(MaintenanceProgress.of(PLAN, image).done())
                 .isEqualTo(1);
     }
 

@@ -9,7 +9,7 @@ import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.members.maintenance.PlanResult.Ending;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -20,8 +20,8 @@ class ReplicaMovesTest {
     private static final String DB1 = "/1.0/instances/db1";
     private static final String MARK = "\"" + Instance.EVACUATE_ORIGIN + "\":\"m1\"";
 
-    private final EvacuationPlan plan =
-            EvacuationPlan.of(
+    private final EvacuationForecast plan =
+            EvacuationForecast.of(
                     Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3")
                             .add(Guest.running("db1").with(ApartRules.KEY, "db"))
                             .add(Guest.running("db2").with(ApartRules.KEY, "db"))

@@ -11,8 +11,8 @@ import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.InstanceForecast;
 import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.UserImpact;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
-import dev.pileus.model.forecast.maintenance.RestorePlan;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
+import dev.pileus.model.forecast.maintenance.RestoreForecast;
 import dev.pileus.model.forecast.scriptlet.ScriptletResult;
 import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
 import dev.pileus.model.members.maintenance.PlanResult.InstanceResult;
@@ -125,19 +125,19 @@ class ScriptletForecastIT {
         }
     }
 
-    private static void evacuateAndRestore(ServerApi server, EvacuationPlan plan) {
+    private static void evacuateAndRestore(ServerApi server, EvacuationForecast plan) {
         var result = new MaintenanceRun(server).carryOut(plan);
         assertThat(result.isDone()).as("%s", result.ending()).isTrue();
         for (var one : result.instances()) {
             assertThat(plan.forecast(one.instance()).orElseThrow().destination().targets())
                     .contains(one.location());
         }
-        var restore = RestorePlan.of(Witness.image(server), "m1", RestoreMode.EVERYTHING);
+        var restore = RestoreForecast.of(Witness.image(server), "m1", RestoreMode.EVERYTHING);
         assertThat(new MaintenanceRun(server).carryOut(restore).isDone()).isTrue();
     }
 
     private static void failsAsPredicted(
-            ServerApi server, EvacuationPlan plan, Destination afterFailure) {
+            ServerApi server, EvacuationForecast plan, Destination afterFailure) {
         assertThat(destinations(plan))
                 .containsExactly(new MovesTo("m3"), new Destination.ScriptletFails(), afterFailure);
         var failure =
@@ -158,13 +158,13 @@ class ScriptletForecastIT {
         }
     }
 
-    private static EvacuationPlan plan(RealCluster cluster, ServerApi server, String scriptlet)
+    private static EvacuationForecast plan(RealCluster cluster, ServerApi server, String scriptlet)
             throws InterruptedException {
         cluster.client("config", "set", ScriptletSetup.KEY + "=" + scriptlet);
         Peers.awaitQuiet(server);
         try (var live = Witness.watch(server)) {
             assertThat(live.awaitImage(image -> isReady(image, scriptlet), TIMEOUT)).isTrue();
-            return EvacuationPlan.of(live.image(), "m1", EvacuationMode.AUTOMATIC);
+            return EvacuationForecast.of(live.image(), "m1", EvacuationMode.AUTOMATIC);
         }
     }
 
@@ -175,7 +175,7 @@ class ScriptletForecastIT {
                                 one.load().filter(load -> load.processors() > 0).isPresent());
     }
 
-    private static List<Destination> destinations(EvacuationPlan plan) {
+    private static List<Destination> destinations(EvacuationForecast plan) {
         return plan.instances().stream().map(InstanceForecast::destination).toList();
     }
 }

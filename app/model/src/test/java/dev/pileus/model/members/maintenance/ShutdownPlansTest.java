@@ -12,7 +12,7 @@ import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.forecast.StockCommands;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.instances.copies.MoveLosses;
 import dev.pileus.model.instances.copies.PoolMove;
 import dev.pileus.model.instances.copies.ProjectMove;
@@ -53,9 +53,9 @@ class ShutdownPlansTest {
 
     @Test
     void anEvacuationNamesTheLimitsOfItsOwnMoves() {
-        var plan = EvacuationPlan.of(image, "m1", EvacuationMode.AUTOMATIC);
+        var plan = EvacuationForecast.of(image, "m1", EvacuationMode.AUTOMATIC);
 
-        assertThat(limits(new MaintenancePlan(plan, commands)))
+        assertThat(limits(MaintenancePlan.of(plan, commands)))
                 .contains(LIMIT, "stopped by force")
                 .doesNotContain("web");
     }

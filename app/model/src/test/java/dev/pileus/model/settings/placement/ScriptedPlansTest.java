@@ -5,6 +5,7 @@ import static dev.pileus.model.settings.placement.ScriptedScene.image;
 import static dev.pileus.model.settings.placement.ScriptedScene.script;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.forecast.maintenance.Ground;
 import dev.pileus.api.Json;
 import dev.pileus.api.NewInstance;
 import dev.pileus.model.change.PlanFacts;
@@ -27,8 +28,8 @@ import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.SinglePlacement;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.forecast.UserImpact;
-import dev.pileus.model.forecast.maintenance.EvacuationPlan;
-import dev.pileus.model.forecast.maintenance.SafeToReboot;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
+import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
 import dev.pileus.model.instances.InstanceRequest;
 import dev.pileus.model.members.MemberRequest;
@@ -57,6 +58,7 @@ class ScriptedPlansTest {
 
         assertThat(targets(image)).containsOnly(new MovesTo("m3"));
         assertThat(plan(image).cautions()).isEmpty();
+assertThat(plan(image).risks()).isEmpty();
         assertThat(plan(image).arrivals()).containsExactly(Map.entry("m3", 3));
         assertThat(sheet(image).rows().getFirst().toString())
                 .contains("line 3: set_target(\"m3\")");
@@ -197,7 +199,7 @@ class ScriptedPlansTest {
                 .containsExactly(new MovesTo("m3"), new ScriptletFails(), new NotReached());
         assertThat(cautions(image))
                 .contains("will fail for b (line 3: fail: not b)", "until you start them: b, c");
-        assertThat(SafeToReboot.of(image, "m1").answer()).isEqualTo(SafeToReboot.Answer.NO);
+        assertThat(MemberVerdict.of(image, "m1").answer()).isEqualTo(MemberVerdict.Answer.NO);
     }
 
     @Test
@@ -212,9 +214,9 @@ class ScriptedPlansTest {
         var scene =
                 Scene.of(Software.PILEUS, "m1", "m2", "m3").running("m1", "a").stopped("m1", "b");
 
-        assertThat(SafeToReboot.of(image(scene, REFUSES_B), "m1").grounds())
+        assertThat(MemberVerdict.of(image(scene, REFUSES_B), "m1").instances().grounds())
                 .contains(
-                        new SafeToReboot.Ground.EvacuationFails(
+                        new Ground.EvacuationFails(
                                 List.of(new InstanceKey("default", "b"))));
     }
 
@@ -342,8 +344,8 @@ class ScriptedPlansTest {
         return IntStream.rangeClosed(1, count).mapToObj(i -> "m" + i).toArray(String[]::new);
     }
 
-    private static EvacuationPlan plan(ClusterImage image) {
-        return EvacuationPlan.of(image, "m1", EvacuationMode.AUTOMATIC);
+    private static EvacuationForecast plan(ClusterImage image) {
+        return EvacuationForecast.of(image, "m1", EvacuationMode.AUTOMATIC);
     }
 
     private static List<Destination> targets(ClusterImage image) {

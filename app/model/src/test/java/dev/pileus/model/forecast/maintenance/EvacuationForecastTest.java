@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class EvacuationPlanTest {
+class EvacuationForecastTest {
     @Test
     void tellsWhatHappensToEachInstance() {
         var scene =
@@ -45,6 +45,7 @@ class EvacuationPlanTest {
                                 "gpu", UserImpact.STOPPED_UNTIL_RESTORE,
                                 "batch", UserImpact.WAS_STOPPED));
         assertThat(plan(scene).cautions()).containsExactly(new Caution.Stops(List.of(key("gpu"))));
+assertThat(plan(scene).risks()).isEmpty();
     }
 
     @Test
@@ -179,7 +180,7 @@ class EvacuationPlanTest {
 
         assertThat(meanwhile(plan(scene)))
                 .isEqualTo(Map.of("a", UserImpact.LEFT_RUNNING, "b", UserImpact.LEFT_RUNNING));
-        assertThat(SafeToReboot.of(scene.image(), "m1").answer()).isEqualTo(SafeToReboot.Answer.NO);
+        assertThat(MemberVerdict.of(scene.image(), "m1").answer()).isEqualTo(MemberVerdict.Answer.NO);
     }
 
     @Test
@@ -207,7 +208,7 @@ class EvacuationPlanTest {
     @Test
     void stateCannotBeSavedWithoutTheSetting() {
         var scene = Scene.of(Software.INCUS_6_0_4, "m1", "m2").running("m1", "a", "b");
-        var plan = EvacuationPlan.of(scene.image(), "m1", EvacuationMode.STATEFUL_STOP);
+        var plan = EvacuationForecast.of(scene.image(), "m1", EvacuationMode.STATEFUL_STOP);
 
         assertThat(plan.cautions())
                 .contains(new Caution.Refused(List.of(key("a"), key("b")), Refusal.NOT_STATEFUL));
@@ -281,6 +282,7 @@ class EvacuationPlanTest {
         assertThat(plan.forecast(key("once")).orElseThrow().destination())
                 .isEqualTo(new Destination.Deleted());
         assertThat(plan.cautions()).containsExactly(new Caution.Deleted(List.of(key("once"))));
+assertThat(plan.risks()).isEmpty();
         assertThat(plan.counts())
                 .containsExactly(
                         new MemberCount("m1", 2, 0),
@@ -295,14 +297,14 @@ class EvacuationPlanTest {
         assertThat(plan(scene).instances().getFirst().why()).isEqualTo(new Reason.OnlyMember());
         assertThat(meanwhile(plan(scene))).isEqualTo(Map.of("a", UserImpact.STOPPED_UNTIL_RESTORE));
         assertThat(plan(scene).cautions()).contains(new Caution.SingleMember());
-        assertThat(EvacuationPlan.of(scene.image(), "m1", EvacuationMode.MIGRATE).obstacles())
+        assertThat(EvacuationForecast.of(scene.image(), "m1", EvacuationMode.MIGRATE).obstacles())
                 .containsExactly(new Obstacle.SingleMemberCannotMove(EvacuationMode.MIGRATE));
     }
 
     @Test
     void onlyMemberOf604FailsUnlessToldToStop() {
         var scene = Scene.of(Software.INCUS_6_0_4, "m1").running("m1", "a");
-        var stopping = EvacuationPlan.of(scene.image(), "m1", EvacuationMode.STOP);
+        var stopping = EvacuationForecast.of(scene.image(), "m1", EvacuationMode.STOP);
 
         assertThat(meanwhile(plan(scene))).isEqualTo(Map.of("a", UserImpact.STOPPED_BY_FAILURE));
         assertThat(meanwhile(stopping)).isEqualTo(Map.of("a", UserImpact.STOPPED_UNTIL_RESTORE));
@@ -317,11 +319,11 @@ class EvacuationPlanTest {
         assertThat(EvacuationMode.AUTOMATIC.word()).isEmpty();
     }
 
-    private static EvacuationPlan plan(Scene scene) {
-        return EvacuationPlan.of(scene.image(), "m1", EvacuationMode.AUTOMATIC);
+    private static EvacuationForecast plan(Scene scene) {
+        return EvacuationForecast.of(scene.image(), "m1", EvacuationMode.AUTOMATIC);
     }
 
-    private static Map<String, UserImpact> meanwhile(EvacuationPlan plan) {
+    private static Map<String, UserImpact> meanwhile(EvacuationForecast plan) {
         return plan.instances().stream()
                 .collect(Collectors.toMap(InstanceForecast::instance, InstanceForecast::meanwhile));
     }

@@ -15,13 +15,13 @@ import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.forecast.UserImpact;
-import dev.pileus.model.forecast.maintenance.RestorePlan.ReturnForecast;
+import dev.pileus.model.forecast.maintenance.RestoreForecast.ReturnForecast;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class RestorePlanTest {
+class RestoreForecastTest {
     private static final String ORIGIN = "volatile.evacuate.origin";
 
     @Test
@@ -70,11 +70,11 @@ class RestorePlanTest {
         "LXD_6_9, true",
     })
     void skipsOnlyWhereTheServerDoes(Software software, boolean offered) {
-        var plan = RestorePlan.of(evacuated(software).image(), "m1", RestoreMode.SKIP);
+        var plan = RestoreForecast.of(evacuated(software).image(), "m1", RestoreMode.SKIP);
 
         assertThat(plan.obstacles().contains(new Obstacle.RestoreModeNotOffered(RestoreMode.SKIP)))
                 .isNotEqualTo(offered);
-        assertThat(RestorePlan.modesOf(evacuated(software).image()).contains(RestoreMode.SKIP))
+        assertThat(RestoreForecast.modesOf(evacuated(software).image()).contains(RestoreMode.SKIP))
                 .isEqualTo(offered);
         assertThat(plan.returning()).isEmpty();
         assertThat(plan.starting()).isEmpty();
@@ -142,8 +142,8 @@ class RestorePlanTest {
                 .containsExactly(new Obstacle.MemberOffline("m1"));
     }
 
-    private static RestorePlan plan(Scene scene) {
-        return RestorePlan.of(scene.image(), "m1", RestoreMode.EVERYTHING);
+    private static RestoreForecast plan(Scene scene) {
+        return RestoreForecast.of(scene.image(), "m1", RestoreMode.EVERYTHING);
     }
 
     private static InstanceKey key(String name) {
@@ -165,9 +165,10 @@ class RestorePlanTest {
                         .add(held)
                         .image();
 
-        var plan = RestorePlan.of(image, "m1", RestoreMode.EVERYTHING);
+        var plan = RestoreForecast.of(image, "m1", RestoreMode.EVERYTHING);
 
         assertThat(plan.returning().getFirst().meanwhile()).isEqualTo(impact);
         assertThat(plan.cautions()).hasSize(cautions);
+assertThat(plan.risks()).isEmpty();
     }
 }

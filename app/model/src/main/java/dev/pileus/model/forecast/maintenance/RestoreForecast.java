@@ -1,5 +1,6 @@
 package dev.pileus.model.forecast.maintenance;
 
+import dev.pileus.model.forecast.start.StartRisk;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.Caution;
@@ -11,11 +12,11 @@ import dev.pileus.model.forecast.ServerRules;
 import dev.pileus.model.forecast.UserImpact;
 import java.util.List;
 
-/// The predicted effects of restoring a member, computed from one reading of the cluster.
+/// The predicted course of restoring a member, computed from one reading of the cluster.
 ///
 /// @param returning instances that come back from other members, in the server's order
 /// @param starting instances on the member that start again
-public record RestorePlan(
+public record RestoreForecast(
         String member,
         RestoreMode mode,
         List<ReturnForecast> returning,
@@ -23,28 +24,28 @@ public record RestorePlan(
         List<MemberCount> counts,
         List<Caution> cautions,
         List<PlanStep> steps,
-        List<Obstacle> obstacles)
-        implements Plan {
-    public RestorePlan {
+        List<Obstacle> obstacles, List<StartRisk> risks) implements MaintenanceForecast {
+    public RestoreForecast {
         returning = List.copyOf(returning);
         starting = List.copyOf(starting);
         counts = List.copyOf(counts);
         cautions = List.copyOf(cautions);
         steps = List.copyOf(steps);
-        obstacles = List.copyOf(obstacles);
+        obstacles = List.copyOf(obstacles); risks = List.copyOf(risks);
     }
 
-    /// Computes a plan whose stock client commands name no remote.
-    public static RestorePlan of(ClusterImage image, String member, RestoreMode mode) {
+    /// Computes a forecast whose stock client commands name no remote.
+    public static RestoreForecast of(ClusterImage image, String member, RestoreMode mode) {
         return of(image, member, mode, "");
     }
 
-    /// Computes a plan whose stock client commands address the given remote.
+    /// Computes a forecast whose stock client commands address the given remote.
     ///
     /// @param remote name of this cluster in the stock client, empty when it has none
-    public static RestorePlan of(
+    public static RestoreForecast of(
             ClusterImage image, String member, RestoreMode mode, String remote) {
-        return ReleasedForecasts.encode(Forecaster.INSTANCE.restore(image, member, mode, remote));
+        var rules = ServerRules.of(image.server());
+return new RestoreForecaster(image, member, mode, remote, rules).forecast();
     }
 
     /// Returns the restore modes that the server supports, the default first.

@@ -1,4 +1,4 @@
-package dev.pileus.model.members;
+package dev.pileus.model.forecast.maintenance;
 
 import dev.pileus.api.Flags;
 import dev.pileus.api.Project;
@@ -9,8 +9,6 @@ import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.state.Availability;
 import dev.pileus.model.cluster.state.MemberConfigs;
 import dev.pileus.model.forecast.VolumeMove;
-import dev.pileus.model.forecast.maintenance.RemovalAssessment;
-import dev.pileus.model.forecast.maintenance.RemovalObstacle;
 import dev.pileus.model.forecast.maintenance.RemovalObstacle.Cause;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,21 +22,15 @@ import java.util.stream.Stream;
 /// cluster. None of it blocks a removal by force.
 ///
 /// @param pools the custom volumes of all members, by the name of their pool
-public record RemovalConditions(
+record RemovalConditions(
         ClusterImage image, String member, Map<String, List<StorageVolume>> pools) {
     private static final String REPLICAS = "cluster.images_minimal_replica";
     private static final String DISK_LIMIT = "limits.disk";
 
-    /// Returns the forecast with these obstacles, unless it has others.
-    ///
-    /// @param images the names of the images that only the member stores
-    public RemovalAssessment addTo(
-            RemovalAssessment plain, List<VolumeMove> moves, List<String> images) {
-        if (!plain.removal().answers() || plain.isBlocked()) {
-            return plain;
-        }
+    List<RemovalObstacle> unmet(MemberData data) {
+var images = data.images();
         var found = new ArrayList<RemovalObstacle>();
-        moves.forEach(move -> volume(move).ifPresent(found::add));
+        data.volumes().forEach(move -> volume(move).ifPresent(found::add));
         // Incus and LXD copy images before a removal only up to this number.
         if ("1".equals(image.server().config().get(REPLICAS))
                 && !image.capabilities().cluster().savesImagesOnRemoval()) {
@@ -51,7 +43,7 @@ public record RemovalConditions(
             }
         }
         image.definitions().projects().forEach(project -> group(project).ifPresent(found::add));
-        return new RemovalAssessment(plain.removal(), plain.evacuation(), List.copyOf(found));
+        return found;
     }
 
     private Optional<RemovalObstacle> volume(VolumeMove move) {

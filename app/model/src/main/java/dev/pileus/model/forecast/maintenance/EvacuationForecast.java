@@ -1,5 +1,10 @@
 package dev.pileus.model.forecast.maintenance;
 
+import dev.pileus.model.cluster.state.StoredBackups;
+import dev.pileus.model.forecast.start.Hazard;
+import dev.pileus.model.cluster.state.ShutdownLimit;
+import dev.pileus.model.forecast.start.StartRisk;
+import java.util.ArrayList;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.Caution;
@@ -17,12 +22,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/// The predicted effects of evacuating a member, computed from one reading of the cluster.
+/// The predicted course of evacuating a member, computed from one reading of the cluster.
 ///
 /// @param instances the member's instances, in the order in which the server handles them
 /// @param counts the instance counts of every member, in the server's order; an instance with
 ///   several possible targets is counted at the first, one with an unpredictable target nowhere
-public record EvacuationPlan(
+public record EvacuationForecast(
         String member,
         EvacuationMode mode,
         List<InstanceForecast> instances,
@@ -30,38 +35,35 @@ public record EvacuationPlan(
         QuorumForecast quorum,
         List<Caution> cautions,
         List<PlanStep> steps,
-        List<Obstacle> obstacles)
-        implements Plan {
-    public EvacuationPlan {
+        List<Obstacle> obstacles, List<StartRisk> risks, List<ReplicaMove> moves, List<ShutdownLimit> shutdowns, List<StartRisk> sharing) implements MaintenanceForecast {
+    public EvacuationForecast {
         instances = List.copyOf(instances);
         counts = List.copyOf(counts);
         cautions = List.copyOf(cautions);
         steps = List.copyOf(steps);
-        obstacles = List.copyOf(obstacles);
+        obstacles = List.copyOf(obstacles); risks = List.copyOf(risks); moves = List.copyOf(moves); shutdowns = List.copyOf(shutdowns); sharing = List.copyOf(sharing);
     }
 
-    /// Computes a plan whose stock client commands name no remote.
-    public static EvacuationPlan of(ClusterImage image, String member, EvacuationMode mode) {
+    /// Computes a forecast whose stock client commands name no remote.
+    public static EvacuationForecast of(ClusterImage image, String member, EvacuationMode mode) {
         return of(image, member, mode, "");
     }
 
-    /// Computes a plan whose stock client commands address the given remote.
+    /// Computes a forecast whose stock client commands address the given remote.
     ///
     /// @param remote name of this cluster in the stock client, empty when it has none
-    public static EvacuationPlan of(
+    public static EvacuationForecast of(
             ClusterImage image, String member, EvacuationMode mode, String remote) {
-        return ReleasedForecasts.encode(
-                Forecaster.INSTANCE.evacuation(image, member, mode, remote));
+        var rules = ServerRules.of(image.server());
+var scriptlet = ScriptletSetup.saved(image);
+return new EvacuationForecaster(image, member, mode, remote, rules, scriptlet).forecast();
     }
 
-    /// Computes the plan for the automatic mode as if the cluster had another scriptlet.
-    public static EvacuationPlan under(
+    /// Computes what the server does in the automatic mode if the cluster had another scriptlet.
+    public static EvacuationForecast under(
             ClusterImage image, String member, ScriptletSetup scriptlet) {
         var rules = ServerRules.of(image.server());
-        return ReleasedForecasts.encode(
-                new EvacuationForecaster(
-                                image, member, EvacuationMode.AUTOMATIC, "", rules, scriptlet)
-                        .byServer());
+        return new EvacuationForecaster(image, member, EvacuationMode.AUTOMATIC, "", rules, scriptlet).byServer();
     }
 
     /// Returns how many instances each member receives, e.g. for badges while dragging. Omits
@@ -80,6 +82,20 @@ public record EvacuationPlan(
     }
 
     public Optional<InstanceForecast> forecast(InstanceKey instance) {
-        return instances.stream().filter(one -> one.key().equals(instance)).findFirst();
+        return instances.stream().filter(forecast -> forecast.key().equals(instance)).findFirst();
+    }
+
+    @Override
+    public List<StartRisk> failuresWithReturn(ClusterImage image) {
+        var failures = new ArrayList<>(failures());
+        var backups = StoredBackups.of(image);
+        var pinned = instances.stream().filter(InstanceForecast::leaves).map(InstanceForecast::key)
+                        .filter(key -> image.instance(key).filter(backups::pin).isPresent())
+                        .toList();
+        if (!pinned.isEmpty()) {
+            var cause = StartRisk.Cause.certain(Hazard.NO_WAY_BACK, "").duringCopy();
+            failures.addFirst(new StartRisk(cause, pinned, List.of(member)));
+        }
+        return failures;
     }
 }

@@ -4,21 +4,23 @@ import static dev.pileus.model.forecast.Guest.running;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.pileus.model.forecast.Verdicts;
+import dev.pileus.model.forecast.Caution;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.forecast.Destination.Obstacle;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
-import dev.pileus.model.forecast.maintenance.SafeToReboot.Answer;
-import dev.pileus.model.forecast.maintenance.SafeToReboot.Ground;
+import dev.pileus.model.forecast.maintenance.MemberVerdict.Answer;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-class SafeToRebootTest {
+class MemberVerdictTest {
     private static final List<InstanceKey> A = List.of(new InstanceKey("default", "a"));
 
     static Stream<Arguments> members() {
@@ -55,7 +57,7 @@ class SafeToRebootTest {
                         four().add(running("a").on("m4").device("g", "type=gpu")),
                         "m4",
                         Answer.AFTER_EVACUATION,
-                        List.of(new Ground.RunningInstances(1), new Ground.StoppedMeanwhile(A))),
+                        List.of(new Ground.RunningInstances(1))),
                 arguments(
                         "with something that fits nowhere",
                         four().add(running("a").on("m4").with("volatile.cluster.group", "gpu")),
@@ -119,13 +121,21 @@ class SafeToRebootTest {
         return Scene.of(Software.INCUS_6_0_4, "m1", "m2", "m3", "m4");
     }
 
+    @Test
+    void holdsTheEvacuationThatStopsWhatCannotMove() {
+        var image = four().add(running("a").on("m4").device("g", "type=gpu")).image();
+
+        assertThat(MemberVerdict.of(image, "m4").evacuation().orElseThrow().cautions())
+                .contains(new Caution.Stops(A));
+    }
+
     @ParameterizedTest(name = "{0}: {3}")
     @MethodSource("members")
     void answersWithItsGrounds(
             String name, Scene scene, String member, Answer answer, List<Ground> grounds) {
-        var safe = SafeToReboot.of(scene.image(), member);
+        var safe = MemberVerdict.of(scene.image(), member);
 
         assertThat(safe.answer()).isEqualTo(answer);
-        assertThat(safe.grounds()).isEqualTo(grounds);
+        assertThat(Verdicts.grounds(safe)).isEqualTo(grounds);
     }
 }

@@ -1,7 +1,6 @@
-package dev.pileus.model.forecast.status;
+package dev.pileus.model.cluster;
 
 import dev.pileus.api.Image;
-import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.text.Phrase;
 import java.util.stream.Collectors;
 

@@ -1,0 +1,116 @@
+package dev.pileus.model.forecast.maintenance;
+
+import dev.pileus.model.forecast.Quorum;
+import java.util.List;
+import dev.pileus.model.forecast.VoterGuard;
+import dev.pileus.model.forecast.ServerRules;
+import java.util.ArrayList;
+import dev.pileus.model.forecast.Doubt;
+import java.util.Optional;
+import dev.pileus.model.forecast.InstanceForecast;
+import dev.pileus.api.MemberStatus;
+import dev.pileus.model.forecast.InstancePrediction;
+import dev.pileus.model.forecast.Destination;
+import dev.pileus.model.forecast.EvacuationMode;
+import dev.pileus.model.forecast.Destination.Obstacle;
+import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.forecast.RoleForecast;
+import java.util.stream.Stream;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.api.StorageVolume;
+import dev.pileus.model.cluster.InstanceKey;
+import java.util.Map;
+import dev.pileus.model.cluster.UnreadPart.Part;
+
+/// Computes a [RemovalForecast].
+record RemovalForecaster(ClusterImage image, String member) {
+
+    RemovalForecast forecast(Optional<Map<String, List<StorageVolume>>> volumes, String remote) {
+        var known = image.member(member);
+        boolean answers = known.filter(MemberImage::isSilent).isEmpty();
+        boolean inMaintenance = known.filter(found -> found.condition().inMaintenance()).isPresent();
+        var instances = image.instancesOn(member).stream().map(InstanceKey::of).toList();
+        var evacuation =
+                answers && !inMaintenance && !instances.isEmpty()
+                        ? Optional.of(EvacuationForecast.of(image, member, EvacuationMode.AUTOMATIC, remote))
+                        : Optional.<EvacuationForecast>empty();
+        var roles = new RoleForecast(image, member, ServerRules.of(image.server()));
+        var obstacles = new ArrayList<>(obstacles(roles));
+        if (obstacles.isEmpty()) {
+            evacuation.ifPresent(forecast -> obstacles.addAll(forecast.obstacles()));
+        }
+        var data = MemberData.of(image, member, volumes);
+        var dependencies = answers && obstacles.isEmpty()
+                ? new RemovalConditions(image, member, volumes.orElse(Map.of())).unmet(data)
+                : List.<RemovalObstacle>of();
+        return new RemovalForecast(
+                member,
+                answers,
+                evacuation,
+                evacuation.map(RemovalForecaster::staying).orElse(answers ? instances : List.of()),
+                answers ? List.of() : instances,
+                new InstancePrediction(image).rescuable(member),
+                data,
+                image.server().environment().serverName().equals(member),
+                new RemovalForecast.Votes(Quorum.of(image), roles.afterwards(), successor()),
+                obstacles,
+                dependencies);
+    }
+
+    private Optional<String> successor() {
+        var now = Quorum.of(image);
+        return image.member(member)
+                .filter(found -> found.member().isVoter() && now.holds())
+                .filter(_ ->
+                        image.members().size() > RoleForecast.LEAST_FOR_VOTERS || now.voters() == 1)
+                .flatMap(_ -> new VoterGuard(image, member).successor(false))
+                .map(MemberImage::name);
+    }
+
+    private static List<InstanceKey> staying(EvacuationForecast evacuation) {
+        return evacuation.instances().stream()
+                .filter(instance -> instance.destination() instanceof Destination.StaysHere
+                                || instance.destination() instanceof Destination.NoMemberFits
+                                || instance.destination() instanceof Destination.ScriptletFails
+                                || instance.destination() instanceof Destination.NotReached)
+                .map(InstanceForecast::key)
+                .toList();
+    }
+
+    private List<Obstacle> obstacles( RoleForecast roles) {
+        var general = Obstacles.ofCluster(image);
+        if (!general.isEmpty()) {
+            return general;
+        }
+        var known = image.member(member);
+        if (known.isEmpty()) {
+            return List.of(new Obstacle.UnknownMember(member));
+        }
+        if (image.members().size() == 1) {
+            return List.of(new Obstacle.LastMember(member));
+        }
+        // Blocks the removal while member, instance or pool data is incomplete, since it cannot be
+        // undone.
+        var doubts =
+                Stream.of(
+                                Doubt.aboutMemberList(image).stream(),
+                                Doubt.about(known.get()).stream(),
+                                Doubt.about(image, Part.INSTANCES).stream(),
+                                Doubt.about(image, Part.POOLS).stream())
+                        .flatMap(each -> each)
+                        .distinct()
+                        .toList();
+        if (!doubts.isEmpty()) {
+            return List.of(new Obstacle.Unknown(doubts));
+        }
+        // A member that is really down loses the leadership long before it counts as offline.
+        if (known.get().member().isLeader() && known.get().condition() == MemberStatus.OFFLINE) {
+            return List.of(new Obstacle.Unknown(List.of(new Doubt.StalledHeartbeats(member))));
+        }
+        return switch (roles.meanwhile().state()) {
+            case LOST -> List.of(new Obstacle.VoterNeeded(Quorum.of(image)));
+            case UNKNOWN -> List.of(new Obstacle.Unknown(Doubt.aboutQuorum(image)));
+            case SAFE, NONE_TO_SPARE, STANDALONE -> List.of();
+        };
+    }
+}
