@@ -1,5 +1,10 @@
 package dev.pileus.model.members;
 
+import java.util.stream.Collectors;
+import dev.pileus.model.forecast.PlanStep;
+import dev.pileus.model.members.maintenance.MaintenanceRunner;
+import dev.pileus.model.forecast.status.QuorumTexts;
+import dev.pileus.model.members.maintenance.MaintenanceResult;
 import dev.pileus.model.change.RefusedPlan;
 import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.maintenance.RestoreForecast;
@@ -15,7 +20,6 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.expected.ExpectedInstance;
 import dev.pileus.model.change.expected.ExpectedMaintenance;
-import dev.pileus.model.change.expected.InstanceGoal.Judgement;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
@@ -26,8 +30,8 @@ import dev.pileus.model.forecast.status.InstanceTexts;
 import dev.pileus.model.instances.PowerChange;
 import dev.pileus.model.members.maintenance.MaintenanceEffects;
 import dev.pileus.model.members.maintenance.MaintenanceProgress;
-import dev.pileus.model.members.maintenance.PlanProgress;
-import dev.pileus.model.members.maintenance.PlanResult.InstanceResult;
+import dev.pileus.model.members.maintenance.MaintenanceProgress;
+import dev.pileus.model.change.expected.InstanceResult;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -73,32 +77,17 @@ public record MaintenancePlan(MaintenanceForecast forecast, StockCommands comman
 
     @Override
     public PlanSheet sheet(Messages messages) {
-        var sheet = new MaintenanceTexts(messages).of(forecast);
-        return new PlanSheet(
-                sheet.title(),
-                sheet.subtitle(),
-                withCeph(sheet.verdicts()),
-                sheet.heads(),
-                sheet.rows(),
-                sheet.nothing(),
-                sheet.after(),
-                Stream.concat(obstacles().stream(), cautions().stream()).toList(),
-                withDomainCommand(sheet.commands()),
-                new PlanSheet.Approval(sheet.approval().title(), forecast.canRun(), acknowledgement().isPresent(), acknowledgement().map(messages::text).orElse("")));
-    }
+        return new MaintenanceTexts(messages).sheet(this);
+}
 
     @Override
     public List<Remark> verdicts() {
-        return withCeph(MaintenanceTexts.verdicts(forecast));
-    }
-
-    /// Adds a caution that Ceph may still need the member, since the quorum verdict alone suggests
-    /// that it may go down.
-    private List<Remark> withCeph(List<Remark> verdicts) {
-        var unasked = Remark.caution("plan.result.ceph", forecast.member());
-        return ceph && forecast.canRun()
-                ? Stream.concat(verdicts.stream(), Stream.of(unasked)).toList()
-                : verdicts;
+        if (!(forecast instanceof EvacuationForecast evacuation) || !forecast.canRun()) {
+            return List.of();
+        }
+        var quorum = QuorumTexts.of(forecast.member(), evacuation.quorum());
+        // The quorum's verdict alone would suggest that a member of Ceph may go down.
+        return ceph ? List.of(quorum, Remark.caution("plan.result.ceph", forecast.member())) : List.of(quorum);
     }
 
     @Override
@@ -117,7 +106,9 @@ public record MaintenancePlan(MaintenanceForecast forecast, StockCommands comman
 
     
 
-    private String withDomainCommand(String following) {
+    /// Returns the equivalent commands of the stock client, one a line.
+String commandLines() {
+var following = forecast.steps().stream().map(PlanStep::command).collect(Collectors.joining("\n"));
         if (!changesDomain()) {
             return following;
         }
@@ -168,17 +159,17 @@ public record MaintenancePlan(MaintenanceForecast forecast, StockCommands comman
         return states;
     }
 
-    public static State state(PlanProgress.Stage stage) {
+    public static State state(MaintenanceProgress.Stage stage) {
         return new State(Phrase.of("plan.stage." + InstanceTexts.word(stage)), Tone.OK);
     }
 
     @Override
     public Outcome run(StepContext context, Progress progress) {
         var readBack = context.readBack();
-        var judged = new ConcurrentHashMap<InstanceKey, Optional<Judgement>>();
+        var judged = new ConcurrentHashMap<InstanceKey, InstanceResult>();
         var took = new AtomicReference<>(Duration.ZERO);
         var expected =
-                readBack.withBaselines(ExpectedMaintenance.of(forecast, took::get, judged::put));
+                readBack.withBaselines(ExpectedMaintenance.of(forecast, took::get, found -> judged.put(found.instance(), found)));
         if (!domain.isEmpty()) {
             context.server()
                     .members()
@@ -186,34 +177,33 @@ public record MaintenancePlan(MaintenanceForecast forecast, StockCommands comman
         }
         long begun = System.nanoTime();
 
-        var attempt = MaintenanceAttempt.run(context, forecast, what -> progress.tell(what, -1));
-        if (!attempt.result().isDone()) {
-            attempt.result()
+        var result = new MaintenanceRunner(context, forecast, what -> progress.tell(what, -1)).run();
+        if (!result.isDone()) {
+            result
                     .leftStopped()
                     .forEach(left -> readBack.found(ExpectedInstance.leftStopped(left.instance())));
-            return outcome(attempt, true);
+            return outcome(result, true);
         }
         took.set(Duration.ofNanos(System.nanoTime() - begun));
         readBack.expect(expected);
         boolean confirmed = readBack.confirm().isAsPlanned();
-        return services.addTo(outcome(attempt.with(judged), confirmed));
+        return services.addTo(outcome(result.with(judged), confirmed));
     }
 
     /// Returns the plan's own outcome, to which the runner adds the findings of the read-back.
     ///
     /// @param confirmed false if the read-back has found a problem; nothing is then called as
     ///   planned
-    Outcome outcome(MaintenanceAttempt attempt, boolean confirmed) {
-        var result = attempt.result();
+    Outcome outcome(MaintenanceResult result, boolean confirmed) {
         var states = new HashMap<Object, State>();
-        for (var one : result.instances()) {
-            boolean doubtful = !confirmed && one.verdict() == InstanceResult.Verdict.AS_PLANNED;
-            states.put(one.instance(), doubtful ? State.DONE : state(one));
+        for (var instance : result.instances()) {
+            boolean doubtful = !confirmed && instance.verdict() == InstanceResult.Verdict.AS_PLANNED;
+            states.put(instance.instance(), doubtful ? State.DONE : state(instance));
         }
         var remarks =
                 result.isDone()
                         ? List.of(OutcomeTexts.completed(result, confirmed && result.isAsPlanned()))
-                        : OutcomeTexts.of(result, attempt.headline());
+                        : OutcomeTexts.of(result);
         var stopped = result.leftStopped().stream().map(InstanceResult::instance).toList();
         return new Outcome(
                 result.isDone(),

@@ -39,14 +39,14 @@ public final class MaintenanceTexts {
         this.messages = messages;
     }
 
-    PlanSheet of(MaintenanceForecast forecast) {
-        return switch (forecast) {
-            case EvacuationForecast evacuation -> evacuation(evacuation);
-            case RestoreForecast restore -> restore(restore);
+    PlanSheet sheet(MaintenancePlan plan) {
+        return switch (plan.forecast()) {
+            case EvacuationForecast evacuation -> evacuation(plan, evacuation);
+            case RestoreForecast restore -> restore(plan, restore);
         };
     }
 
-    private PlanSheet evacuation(EvacuationForecast forecast) {
+    private PlanSheet evacuation(MaintenancePlan plan, EvacuationForecast forecast) {
         var member = forecast.member();
         var leaving = forecast.instances().stream().filter(one -> leaves(one.destination())).count();
         var deleted =
@@ -58,14 +58,14 @@ public final class MaintenanceTexts {
                 seesInstances(forecast.obstacles())
                         ? messages.text("plan.evacuate.subtitle", member, leaving, deleted)
                         : "",
-                verdicts(forecast),
+                plan.verdicts(),
                 heads("plan.goesTo"),
                 rows(forecast),
                 seesInstances(forecast.obstacles()) ? messages.text("plan.none", member) : "",
                 after(forecast),
-                remarks(forecast),
-                commands(forecast),
-                approval("plan.evacuate", forecast));
+                remarks(plan),
+                plan.commandLines(),
+                approval("plan.evacuate", plan));
     }
 
     /// Returns whether the plan knows all instances; false if access is restricted or data is
@@ -76,7 +76,7 @@ public final class MaintenanceTexts {
                         one instanceof Obstacle.Restricted || one instanceof Obstacle.Unknown);
     }
 
-    private PlanSheet restore(RestoreForecast forecast) {
+    private PlanSheet restore(MaintenancePlan plan, RestoreForecast forecast) {
         var member = forecast.member();
         var risks = forecast.failures();
         var rows =
@@ -93,18 +93,14 @@ public final class MaintenanceTexts {
                 rows,
                 messages.text("plan.noneBack", member),
                 after(member, forecast.counts()),
-                remarks(forecast),
-                commands(forecast),
-                approval("plan.restore", forecast));
+                remarks(plan),
+                plan.commandLines(),
+                approval("plan.restore", plan));
     }
 
-    private PlanSheet.Approval approval(String title, MaintenanceForecast forecast) {
-        var deleted = acknowledgement(forecast);
-        return new PlanSheet.Approval(
-                messages.text(title),
-                forecast.canRun(),
-                deleted.isPresent(),
-                deleted.map(messages::text).orElse(""));
+    private PlanSheet.Approval approval(String title, MaintenancePlan plan) {
+        var statement = plan.acknowledgement();
+        return new PlanSheet.Approval(messages.text(title), plan.forecast().canRun(), statement.isPresent(), statement.map(messages::text).orElse(""));
     }
 
     /// Returns the statement that the user must confirm if the plan deletes instances.
@@ -242,17 +238,11 @@ public final class MaintenanceTexts {
                 : messages.text("plan.afterMember", count.member(), count.after());
     }
 
-    private static List<Remark> remarks(MaintenanceForecast forecast) {
-        return Stream.concat(obstacles(forecast).stream(), cautions(forecast).stream())
-                .toList();
-    }
+    private static List<Remark> remarks(MaintenancePlan plan) {
+return Stream.concat(plan.obstacles().stream(), plan.cautions().stream()).toList();
+}
 
-    /// Returns the effect of an evacuation on the quorum; a restore has none.
-    static List<Remark> verdicts(MaintenanceForecast forecast) {
-        return forecast instanceof EvacuationForecast evacuation && forecast.canRun()
-                ? List.of(QuorumTexts.of(forecast.member(), evacuation.quorum()))
-                : List.of();
-    }
+    
 
     static List<Remark> obstacles(MaintenanceForecast forecast) {
         return forecast.obstacles().stream()
@@ -275,9 +265,7 @@ public final class MaintenanceTexts {
 
     
 
-    private static String commands(MaintenanceForecast forecast) {
-        return forecast.steps().stream().map(PlanStep::command).collect(Collectors.joining("\n"));
-    }
+    
 
     private static Phrase meanwhile(UserImpact impact) {
         return Phrase.of("plan.meanwhile." + InstanceTexts.word(impact));

@@ -1,7 +1,7 @@
 package dev.pileus.model.members;
 
 import dev.pileus.model.change.PlanSheet.State;
-import dev.pileus.model.members.maintenance.PlanProgress.Stage;
+import dev.pileus.model.members.maintenance.MaintenanceProgress.Stage;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;

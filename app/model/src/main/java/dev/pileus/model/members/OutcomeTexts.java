@@ -6,9 +6,9 @@ import dev.pileus.model.forecast.InstanceForecast;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.RestoreForecast;
 import dev.pileus.model.forecast.status.InstanceTexts;
-import dev.pileus.model.members.maintenance.PlanResult;
-import dev.pileus.model.members.maintenance.PlanResult.Ending;
-import dev.pileus.model.members.maintenance.PlanResult.InstanceResult;
+import dev.pileus.model.members.maintenance.MaintenanceResult;
+import dev.pileus.model.members.maintenance.MaintenanceResult.Ending;
+import dev.pileus.model.change.expected.InstanceResult;
 import dev.pileus.model.text.LoginTexts;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -23,7 +23,9 @@ public final class OutcomeTexts {
 
     private OutcomeTexts() {}
 
-    public static List<Remark> of(PlanResult result, Remark headline) {
+    /// Returns the headline, followed by how the instances differ from the plan.
+public static List<Remark> of(MaintenanceResult result) {
+var headline = headline(result);
         var more =
                 differences(result).stream()
                         .filter(one -> !one.sentences().equals(headline.detail()));
@@ -38,7 +40,7 @@ public final class OutcomeTexts {
     }
 
     /// Returns how the instances differ from the plan, the most serious difference first.
-    private static List<Remark> differences(PlanResult result) {
+    private static List<Remark> differences(MaintenanceResult result) {
         var remarks = new ArrayList<Remark>();
         var stopped = result.leftStopped();
         if (!stopped.isEmpty()) {
@@ -81,17 +83,12 @@ public final class OutcomeTexts {
                         Phrase.of("plan.result.missing.detail"));
     }
 
-    public static Remark headline(PlanResult result) {
+    public static Remark headline(MaintenanceResult result) {
         var member = result.forecast().member();
         return switch (result.ending()) {
             case Ending.Done() -> done(result);
-            case Ending.Failed(var request, var words) ->
-                    new Remark(
-                            Tone.DANGER,
-                            result.isChecked()
-                                    ? Phrase.of(key(result, "failed"), member, changed(result))
-                                    : Phrase.of(key(result, "failedUnchecked"), member),
-                            Phrase.of("plan.result.words", member, request, words));
+            case Ending.Failed(var request, var words) -> failed(result, Phrase.of("plan.result.words", member, request, words));
+case Ending.MoveFailed(var words) -> failed(result, words);
             case Ending.NotBegun(var request, var endpoint, var failure) ->
                     new Remark(
                             Tone.DANGER,
@@ -110,9 +107,14 @@ public final class OutcomeTexts {
         };
     }
 
+    private static Remark failed(MaintenanceResult result, Phrase reason) {
+        var member = result.forecast().member();
+        return new Remark(Tone.DANGER, result.isChecked() ? Phrase.of(key(result, "failed"), member, changed(result)) : Phrase.of(key(result, "failedUnchecked"), member), reason);
+    }
+
     /// Counts the instances that an evacuation moved or stopped, or that a restore brought back,
     /// whether or not they ended as planned.
-    private static long changed(PlanResult result) {
+    private static long changed(MaintenanceResult result) {
         return result.instances().stream()
                 .filter(one -> one.verdict() != InstanceResult.Verdict.GONE)
                 .filter(one -> isChanged(result.forecast(), one))
@@ -136,7 +138,7 @@ public final class OutcomeTexts {
 
     /// Returns the headline of a completed evacuation or restore. If the result differs from the
     /// plan, it is a warning that names the first difference.
-    private static Remark done(PlanResult result) {
+    private static Remark done(MaintenanceResult result) {
         if (!result.isAsPlanned()) {
             var first = differences(result).getFirst();
             return new Remark(
@@ -149,7 +151,7 @@ public final class OutcomeTexts {
 
     /// Says that an evacuation or restore has completed, and counts its instances if all is as
     /// planned.
-    static Remark completed(PlanResult result, boolean asPlanned) {
+    static Remark completed(MaintenanceResult result, boolean asPlanned) {
         var deleted =
                 MaintenanceTexts.deleted(result.forecast())
                         .map(gone -> Phrase.of("plan.result.deleted", InstanceTexts.names(gone)));
@@ -162,7 +164,7 @@ public final class OutcomeTexts {
                 deleted.orElse(Phrase.verbatim("")));
     }
 
-    private static String key(PlanResult result, String ending) {
+    private static String key(MaintenanceResult result, String ending) {
         return switch (result.forecast()) {
             case EvacuationForecast _ -> "plan.result.evacuate." + ending;
             case RestoreForecast _ -> "plan.result.restore." + ending;
@@ -188,7 +190,7 @@ public final class OutcomeTexts {
         };
     }
 
-    private static List<InstanceResult> with(PlanResult result, InstanceResult.Verdict verdict) {
+    private static List<InstanceResult> with(MaintenanceResult result, InstanceResult.Verdict verdict) {
         return result.instances().stream().filter(one -> one.verdict() == verdict).toList();
     }
 

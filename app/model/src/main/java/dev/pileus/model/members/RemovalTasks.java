@@ -1,5 +1,7 @@
 package dev.pileus.model.members;
 
+import dev.pileus.model.members.maintenance.MaintenanceRunner;
+import dev.pileus.model.text.Remark;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.Effect;
@@ -50,13 +52,14 @@ final class RemovalTasks {
             // The member's status and the votes change again with the removal.
             var expected =
                     readBack.withBaselines(
-                            ExpectedMaintenance.of(forecast, () -> Duration.ZERO, (_, _) -> {})
+                            ExpectedMaintenance.of(forecast, () -> Duration.ZERO, _ -> {})
                                     .stream()
                                     .filter(ExpectedInstance.class::isInstance)
                                     .toList());
-            var attempt = MaintenanceAttempt.run(context, forecast, _ -> {});
-            if (!attempt.result().isDone()) {
-                throw new FailedException(attempt.sentences());
+            var result = new MaintenanceRunner(context, forecast, _ -> {}).run();
+            if (!result.isDone()) {
+                var sentences = OutcomeTexts.of(result).stream().map(Remark::sentences).toList();
+throw new FailedException(new Phrase.Joined(" ", sentences));
             }
             readBack.expect(expected);
             // The instances can still return to the member, which its removal would prevent.

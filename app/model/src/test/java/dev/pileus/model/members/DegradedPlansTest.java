@@ -30,10 +30,10 @@ import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.model.forecast.status.FailureTexts;
 import dev.pileus.model.forecast.status.RebootWords;
 import dev.pileus.model.instances.move.InstanceMove;
-import dev.pileus.model.members.maintenance.PlanResult;
-import dev.pileus.model.members.maintenance.PlanResult.Ending;
-import dev.pileus.model.members.maintenance.PlanResult.InstanceResult;
-import dev.pileus.model.members.maintenance.PlanResult.InstanceResult.Verdict;
+import dev.pileus.model.members.maintenance.MaintenanceResult;
+import dev.pileus.model.members.maintenance.MaintenanceResult.Ending;
+import dev.pileus.model.change.expected.InstanceResult;
+import dev.pileus.model.change.expected.InstanceResult.Verdict;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Remark;
@@ -309,7 +309,7 @@ assertThat(text(briefing.lines().stream().map(Briefing.Line::remark).toList())).
         var found = new InstanceResult(new InstanceKey("default", "web"), verdict, "m3", true);
 
         var headline =
-                OutcomeTexts.headline(new PlanResult(plan, new Ending.Done(), List.of(found)));
+                OutcomeTexts.headline(new MaintenanceResult(plan, new Ending.Done(), List.of(found)));
 
         assertThat(headline.tone()).isEqualTo(tone);
         assertThat(ENGLISH.text(headline.sentences())).contains(words);
@@ -319,8 +319,8 @@ assertThat(text(briefing.lines().stream().map(Briefing.Line::remark).toList())).
     void doesNotCallAnUncheckedResultEmpty() {
         var plan = evacuation(three().running("m1", "web"), "m1").forecast();
 
-        var unread = new PlanResult(plan, new Ending.Done(), List.of());
-        assertThat(text(OutcomeTexts.of(unread, OutcomeTexts.headline(unread))))
+        var unread = new MaintenanceResult(plan, new Ending.Done(), List.of());
+        assertThat(text(OutcomeTexts.of(unread)))
                 .contains("could not be checked")
                 .doesNotContain("no instances");
     }

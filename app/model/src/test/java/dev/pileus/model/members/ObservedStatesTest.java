@@ -3,7 +3,7 @@ package dev.pileus.model.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.change.PlanSheet.State;
-import dev.pileus.model.members.maintenance.PlanProgress.Stage;
+import dev.pileus.model.members.maintenance.MaintenanceProgress.Stage;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

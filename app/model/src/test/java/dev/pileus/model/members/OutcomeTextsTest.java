@@ -10,9 +10,9 @@ import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
-import dev.pileus.model.members.maintenance.PlanResult;
-import dev.pileus.model.members.maintenance.PlanResult.InstanceResult;
-import dev.pileus.model.members.maintenance.PlanResult.InstanceResult.Verdict;
+import dev.pileus.model.members.maintenance.MaintenanceResult;
+import dev.pileus.model.change.expected.InstanceResult;
+import dev.pileus.model.change.expected.InstanceResult.Verdict;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -46,9 +46,9 @@ class OutcomeTextsTest {
     void doesNotCallAnInstanceLostThatIsMissingAfterAFailure() {
         var result = failed(stopped("web", Verdict.GONE, ""));
 
-        var attempt = new MaintenanceAttempt(result, OutcomeTexts.headline(result));
+        var sentences = OutcomeTexts.of(result).stream().map(Remark::sentences).toList();
 
-        assertThat(ENGLISH.text(attempt.sentences()))
+        assertThat(ENGLISH.text(new Phrase.Joined(" ", sentences)))
                 .contains("no volume", "web is no longer listed.", "lxd-move-of")
                 .doesNotContain("no longer exists");
     }
@@ -68,17 +68,11 @@ class OutcomeTextsTest {
     void showsAnInstanceAsTheReadBackHasJudgedIt() {
         var plan =
                 evacuation(Scene.of(Software.INCUS_NEWEST, "m1", "m2").running("m1", "db"), false);
-        var died =
-                Scene.of(Software.INCUS_NEWEST, "m1", "m2")
-                        .stopped("m2", "db")
-                        .image()
-                        .instances()
-                        .getFirst();
-        var judgement = new InstanceGoal.Judgement(died, InstanceGoal.Match.LEFT_STOPPED);
+        var died = stopped("db", Verdict.LEFT_STOPPED, "m2");
 
         var outcome =
                 plan.outcome(
-                        completed(plan).with(Map.of(InstanceKey.of(died), Optional.of(judgement))),
+                        completed(plan).with(Map.of(died.instance(), died)),
                         false);
 
         assertThat(outcome.states().values())
@@ -94,9 +88,8 @@ class OutcomeTextsTest {
                 forecast, new StockCommands(image.server().product(), ""), "", ceph, ServiceWarnings.NONE);
     }
 
-    private static MaintenanceAttempt completed(MaintenancePlan plan) {
-        var result = new PlanResult(plan.forecast(), new PlanResult.Ending.Done(), List.of());
-        return new MaintenanceAttempt(result, OutcomeTexts.headline(result));
+    private static MaintenanceResult completed(MaintenancePlan plan) {
+        return new MaintenanceResult(plan.forecast(), new MaintenanceResult.Ending.Done(), List.of());
     }
 
     private static InstanceResult stopped(String name, Verdict verdict, String member) {
@@ -107,14 +100,14 @@ class OutcomeTextsTest {
         return OutcomeTexts.headline(failed(results)).headline();
     }
 
-    private static PlanResult failed(InstanceResult... results) {
+    private static MaintenanceResult failed(InstanceResult... results) {
         var image =
                 Scene.of(Software.INCUS_NEWEST, "m1", "m2")
                         .running("m1", "db", "web")
                         .stopped("m1", "old")
                         .image();
         var plan = EvacuationForecast.of(image, "m1", EvacuationMode.AUTOMATIC);
-        return new PlanResult(
-                plan, new PlanResult.Ending.Failed("POST", "no volume"), List.of(results));
+        return new MaintenanceResult(
+                plan, new MaintenanceResult.Ending.Failed("POST", "no volume"), List.of(results));
     }
 }

@@ -1,8 +1,9 @@
 package dev.pileus.model.change.expected;
 
+import dev.pileus.model.change.expected.InstanceResult.Verdict;
+import java.util.function.Consumer;
 import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
-import dev.pileus.model.change.expected.InstanceGoal.Match;
 import dev.pileus.model.change.expected.InstanceGoal.Power;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.change.readback.Reading;
@@ -41,13 +42,13 @@ public final class ExpectedInstance implements Postcondition {
     /// @param forecast whether the server chooses target and action, so that others are only noted
     /// @param listed whether to read the list of all instances rather than this one
     /// @param announced whether the plan has announced the loss of a listen address
-    /// @param judged receives each comparison with the goal; empty for an instance that is gone
+    /// @param judged receives each comparison with the goal
     record Terms(
             boolean forecast,
             boolean listed,
             Supplier<Duration> settling,
             Predicate<String> announced,
-            BiConsumer<InstanceKey, Optional<InstanceGoal.Judgement>> judged) {}
+            Consumer<InstanceResult> judged) {}
 
     ExpectedInstance(InstanceGoal goal, Terms terms, @Nullable Connectivity before) {
         this.goal = goal;
@@ -67,7 +68,7 @@ public final class ExpectedInstance implements Postcondition {
     /// @param announced whether the plan has announced the loss of a listen address
     public static Postcondition moved(InstanceGoal goal, Predicate<String> announced) {
         return new ExpectedInstance(
-                goal, new Terms(false, false, () -> SETTLING, announced, (_, _) -> {}), null);
+                goal, new Terms(false, false, () -> SETTLING, announced, _ -> {}), null);
     }
 
     @Override
@@ -131,7 +132,7 @@ public final class ExpectedInstance implements Postcondition {
     public ResultFinding check(Reading now) {
         var found = read(now);
         if (found.isEmpty()) {
-            terms.judged().accept(goal.key(), Optional.empty());
+            terms.judged().accept(InstanceResult.gone(goal.key()));
             var gone = Phrase.of("plan.result.gone", title(), 1);
             return goal.power() == Power.ANY && before != null && before.instance().ephemeral()
                     ? ResultFinding.noted(gone)
@@ -178,14 +179,15 @@ public final class ExpectedInstance implements Postcondition {
     private ResultFinding placement(Instance instance) {
         var at = instance.location();
         var elsewhere = Phrase.of("readback.elsewhere", title(), at, targets());
-        var match = goal.compare(instance, true, at.equals(goal.from()));
-        terms.judged().accept(goal.key(), Optional.of(new InstanceGoal.Judgement(instance, match)));
-        return switch (match) {
-            case AS_PLANNED -> ResultFinding.holds();
+        var result = goal.compare(instance, true, at.equals(goal.from()));
+        terms.judged().accept(result);
+        return switch (result.verdict()) {
+            case GONE -> throw new IllegalStateException("Found, yet gone: " + title());
+case AS_PLANNED -> ResultFinding.holds();
             case LEFT_STOPPED -> leftStopped(goal.key());
             case STILL_RUNS -> ResultFinding.noted(Phrase.of("readback.stillRuns", title(), at));
             case ELSEWHERE, NOT_MOVED -> {
-                boolean stays = match == Match.NOT_MOVED;
+                boolean stays = result.verdict() == Verdict.NOT_MOVED;
                 var text = stays ? Phrase.of("readback.notMoved", title(), at) : elsewhere;
                 boolean harmless = terms.forecast() && !(stays && instance.isUp());
                 yield harmless

@@ -1,5 +1,6 @@
 package dev.pileus.model.change.expected;
 
+import java.util.function.Consumer;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.change.readback.Postcondition;
@@ -25,11 +26,11 @@ public record ExpectedMaintenance(MaintenanceForecast forecast) implements Postc
     /// Returns all expected results of an evacuation or restore.
     ///
     /// @param took returns how long the operation took, once it has ended
-    /// @param judged receives each judgement of an instance, on any thread; empty if it is gone
+    /// @param judged receives each comparison of an instance with its goal, on any thread
     public static List<Postcondition> of(
             MaintenanceForecast forecast,
             Supplier<Duration> took,
-            BiConsumer<InstanceKey, Optional<InstanceGoal.Judgement>> judged) {
+            Consumer<InstanceResult> judged) {
         
         var goals = InstanceGoal.of(forecast);
         var terms =

@@ -1,5 +1,6 @@
 package dev.pileus.model.change.expected;
 
+import dev.pileus.model.change.expected.InstanceResult.Verdict;
 import dev.pileus.api.Instance;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.Destination;
@@ -42,17 +43,7 @@ public record InstanceGoal(
         }
     }
 
-    /// How the state of an instance compares with its goal.
-    public enum Match {
-        AS_PLANNED,
-        ELSEWHERE,
-        NOT_MOVED,
-        LEFT_STOPPED,
-        STILL_RUNS
-    }
-
-    /// How an instance was found.
-    public record Judgement(Instance instance, Match match) {}
+    
 
     /// Returns the instances that run on a plan's member without a goal, e.g. because they were
     /// created after the plan was made.
@@ -71,21 +62,25 @@ public record InstanceGoal(
     /// @param completed whether the operation has reached its end
     /// @param evacuated whether the instance's member is evacuated, so that a restore starts an
     ///   instance that was planned to stop
-    public Match compare(Instance instance, boolean completed, boolean evacuated) {
+    public InstanceResult compare(Instance instance, boolean completed, boolean evacuated) {
+        return new InstanceResult(key, verdict(instance, completed, evacuated), instance.location(), instance.isUp());
+    }
+
+    private Verdict verdict(Instance instance, boolean completed, boolean evacuated) {
         var here = instance.location().equals(from);
         if (!instance.isUp() && (power == Power.UP || (upBefore && !evacuated))) {
-            return Match.LEFT_STOPPED;
+            return Verdict.LEFT_STOPPED;
         }
         if (here && to.isEmpty() && instance.isUp()) {
-            return Match.NOT_MOVED; // its target was unpredictable, but it had to leave or stop
+            return Verdict.NOT_MOVED; // its target was unpredictable, but it had to leave or stop
         }
         if (isMetBy(instance)) {
-            return changesSomething() || completed ? Match.AS_PLANNED : Match.NOT_MOVED;
+            return changesSomething() || completed ? Verdict.AS_PLANNED : Verdict.NOT_MOVED;
         }
         if (here) {
-            return Match.NOT_MOVED;
+            return Verdict.NOT_MOVED;
         }
-        return isRightPlace(instance.location()) ? Match.STILL_RUNS : Match.ELSEWHERE;
+        return isRightPlace(instance.location()) ? Verdict.STILL_RUNS : Verdict.ELSEWHERE;
     }
 
     /// Returns the expected location and power state of each instance after an evacuation or

@@ -1,12 +1,13 @@
 package dev.pileus.model.members.maintenance;
 
+import java.util.SequencedMap;
+import java.util.Collections;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Operation;
 import dev.pileus.model.change.expected.InstanceGoal;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
-import dev.pileus.model.members.maintenance.PlanProgress.Stage;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,8 +16,11 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Derives the [PlanProgress] of a running evacuation or restore.
-public final class MaintenanceProgress {
+/// The progress of a running evacuation or restore for each instance, derived from one snapshot of
+/// the cluster's state.
+///
+/// @param stages in the plan's order
+public record MaintenanceProgress(SequencedMap<InstanceKey, Stage> stages) {
     /// The metadata key of the operation's progress text. Restores use the same key.
     private static final String TEXT = "evacuation_progress";
 
@@ -28,7 +32,24 @@ public final class MaintenanceProgress {
     /// Matches the target of a migration. A restore names the source instead.
     private static final Pattern TARGET = Pattern.compile("\" to \"([^\"]+)\"");
 
-    private MaintenanceProgress() {}
+        public MaintenanceProgress {
+        stages = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(stages));
+    }
+
+    /// The processing stage of one instance.
+    public enum Stage {
+        WAITING,
+        STOPPING,
+        MOVING,
+        STARTING,
+        DONE
+    }
+
+    /// Returns the number of instances that the server has finished processing.
+    public int done() {
+        return (int) stages.values().stream().filter(Stage.DONE::equals).count();
+    }
+
 
     /// An instance on its way from one member to another.
     public record Transit(InstanceKey instance, String from, String to) {}
@@ -55,7 +76,7 @@ public final class MaintenanceProgress {
     /// Derives each instance's stage from the progress text of the member's operation and from the
     /// instance's state. Servers start on instances in order but may handle several at once, so an
     /// earlier instance counts as done only when it has moved, started or stopped as planned.
-    public static PlanProgress of(MaintenanceForecast forecast, ClusterImage image) {
+    public static MaintenanceProgress of(MaintenanceForecast forecast, ClusterImage image) {
         var present = present(forecast.member(), image);
         var goals = InstanceGoal.of(forecast);
         boolean known = present.filter(now -> goals.stream().anyMatch(now::isAbout)).isPresent();
@@ -81,7 +102,7 @@ public final class MaintenanceProgress {
             var otherwise = met ? Stage.DONE : before ? begun : Stage.WAITING;
             stages.put(goal.key(), now.map(Present::stage).orElse(otherwise));
         }
-        return new PlanProgress(stages);
+        return new MaintenanceProgress(stages);
     }
 
     /// Returns the stage of an instance that the server has begun to process.

@@ -18,7 +18,7 @@ import dev.pileus.model.forecast.PlanStep;
 import dev.pileus.model.forecast.PlanStep.Sentence;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
-import dev.pileus.model.members.maintenance.PlanResult.Ending;
+import dev.pileus.model.members.maintenance.MaintenanceResult.Ending;
 import dev.pileus.model.text.Phrase;
 import java.net.HttpURLConnection;
 import java.time.Duration;
@@ -41,20 +41,20 @@ public record MaintenanceRunner(
 
     /// How long all members may be unreachable before the wait for the operation is given up;
     /// longer than a daemon restart takes.
-    public static final Duration IDLE_TIMEOUT = Duration.ofMinutes(2);
+    static final Duration IDLE_TIMEOUT = Duration.ofMinutes(2);
 
-    /// How a run has ended.
-    ///
-    /// @param result lists the instances only if the run was not seen to complete; otherwise the
-    ///   read-back judges them
-    /// @param failure why an own move has failed, which the released result has in English only
-    public record Report(PlanResult result, Optional<Phrase> failure) {}
+    public MaintenanceRunner(StepContext context, MaintenanceForecast forecast, Consumer<Phrase> progress) {
+        this(context, forecast, IDLE_TIMEOUT, progress);
+    }
+
+    
 
     /// Runs the plan and blocks until it has ended. An interrupt ends the wait, not the server's
-    /// operation.
+    /// operation. The result lists the instances only if the run was not seen to complete; otherwise
+    /// the read-back judges them.
     ///
     /// @throws IllegalArgumentException if the plan has obstacles
-    public Report run() {
+    public MaintenanceResult run() {
         
         if (!forecast.canRun()) {
             throw new IllegalArgumentException("Cannot run: " + forecast.obstacles());
@@ -62,15 +62,14 @@ public record MaintenanceRunner(
         if (forecast instanceof EvacuationForecast evacuation) {
             var failed = new ReplicaMoves(context, evacuation).run(forecast.moves());
             if (failed.isPresent()) {
-                return new Report(check(failed.get().ending()), failed.get().words());
+                return check(failed.get());
             }
         }
         var ending = ending();
-        var result =
-                ending instanceof Ending.Done
-                        ? new PlanResult(forecast, ending, List.of())
+        return ending instanceof Ending.Done
+                        ? new MaintenanceResult(forecast, ending, List.of())
                         : check(ending);
-        return new Report(result, Optional.empty());
+        
     }
 
     /// Runs the steps in order and stops at the first one that does not succeed.
@@ -151,18 +150,18 @@ public record MaintenanceRunner(
     }
 
     /// Reads once what has become of the instances, for a run that is not read back.
-    public PlanResult check(Ending ending) {
+    public MaintenanceResult check(Ending ending) {
         var server = context.server();
         
         if (ending instanceof Ending.NotBegun(var _, var _, Failure.Interrupted _)) {
-            return new PlanResult(forecast, ending, List.of());
+            return new MaintenanceResult(forecast, ending, List.of());
         }
         try {
             var members = server.members().list();
-            return new PlanCheck(forecast, members, server.instances().list()).result(ending);
+            return new MaintenanceCheck(forecast, members, server.instances().list()).result(ending);
         } catch (ClientException unreadable) {
             LOG.warn("What became of the instances could not be read", unreadable);
-            return new PlanResult(forecast, ending, List.of());
+            return new MaintenanceResult(forecast, ending, List.of());
         }
     }
 

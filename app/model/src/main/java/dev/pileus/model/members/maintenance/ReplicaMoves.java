@@ -9,7 +9,7 @@ import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.ReplicaMove;
 import dev.pileus.model.instances.move.Relocation;
-import dev.pileus.model.members.maintenance.PlanResult.Ending;
+import dev.pileus.model.members.maintenance.MaintenanceResult.Ending;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -22,14 +22,10 @@ import java.util.Optional;
 /// Makes an evacuation's own moves, one at a time. Each instance gets the server's origin key, as
 /// in the server's evacuation, so that any client's restore brings it back.
 record ReplicaMoves(StepContext context, EvacuationForecast forecast) {
-    /// Formats a failure in place of the server's words, which are English too.
-    private static final Messages ENGLISH = new Messages(Language.ENGLISH, Clock.systemUTC());
-
-    /// How the moves have ended early, with the reason if it is known.
-    record Halt(Ending ending, Optional<Phrase> words) {}
+    
 
     /// Returns the first failure or the user's cancellation, after which nothing more is stopped.
-    Optional<Halt> run(List<ReplicaMove> moves) {
+    Optional<Ending> run(List<ReplicaMove> moves) {
         for (var move : moves) {
             var request = "POST /1.0/instances/" + move.instance().name();
             try {
@@ -39,11 +35,9 @@ record ReplicaMoves(StepContext context, EvacuationForecast forecast) {
                 }
             } catch (ClientException | FailedException failed) {
                 if (Thread.currentThread().isInterrupted()) {
-                    return Optional.of(new Halt(new Ending.Unseen(request), Optional.empty()));
+                    return Optional.of(new Ending.Unseen(request));
                 }
-                var words = FailedException.wordsOf(failed);
-                var ending = new Ending.Failed(request, ENGLISH.text(words));
-                return Optional.of(new Halt(ending, Optional.of(words)));
+                return Optional.of(new Ending.MoveFailed(FailedException.wordsOf(failed)));
             }
         }
         return Optional.empty();

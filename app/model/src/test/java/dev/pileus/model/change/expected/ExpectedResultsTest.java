@@ -115,7 +115,7 @@ class ExpectedResultsTest {
                         ExpectedMaintenance.of(
                                 plan,
                                 () -> Duration.ofSeconds(4),
-                                (_, _) -> {}));
+                                _ -> {}));
         var after = three().status("Evacuated", "m1").running("m2", names);
         answer("/1.0/instances", json(after.image().instances()));
         members(after);
@@ -311,7 +311,7 @@ class ExpectedResultsTest {
 
         assertThat(
                         ExpectedMaintenance.of(
-                                plan, () -> Duration.ZERO, (_, _) -> {}))
+                                plan, () -> Duration.ZERO, _ -> {}))
                 .map(postcondition -> ENGLISH.text(postcondition.expected()))
                 .contains("m1 is evacuated.", "web runs on m2.");
     }
@@ -348,7 +348,7 @@ class ExpectedResultsTest {
         var plan = EvacuationForecast.of(three().add(BARE).image(), "m1", EvacuationMode.AUTOMATIC);
         var evacuated =
                 ExpectedMaintenance.of(
-                                plan, () -> Duration.ZERO, (_, _) -> {})
+                                plan, () -> Duration.ZERO, _ -> {})
                         .getLast();
 
         is(BARE);

@@ -12,7 +12,7 @@ import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.model.health.checks.HealthChecks;
-import dev.pileus.model.members.maintenance.PlanResult.InstanceResult.Verdict;
+import dev.pileus.model.change.expected.InstanceResult.Verdict;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.OwnCluster;
@@ -69,7 +69,7 @@ class LxdEvacuationIT {
                     new MaintenanceRun(server)
                             .carryOut(EvacuationForecast.of(image, "m2", EvacuationMode.AUTOMATIC));
 
-            assertThat(result.ending()).isInstanceOf(PlanResult.Ending.Failed.class);
+            assertThat(result.ending()).isInstanceOf(MaintenanceResult.Ending.Failed.class);
             Files.deleteIfExists(obstacle);
             var name = cluster.lxc("list", "-f", "csv", "-c", "n");
             if (cluster.lxc("version").contains("Server version: 5.0.2")) {

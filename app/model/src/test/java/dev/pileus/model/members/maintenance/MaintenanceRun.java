@@ -25,12 +25,12 @@ public final class MaintenanceRun {
     /// operation.
     ///
     /// @throws IllegalArgumentException if the plan has obstacles
-    public PlanResult carryOut(MaintenanceForecast plan) {
+    public MaintenanceResult carryOut(MaintenanceForecast plan) {
         return carryOut(plan, () -> false);
     }
 
     /// Runs the plan as one that the user can cancel.
-    public PlanResult carryOut(MaintenanceForecast plan, BooleanSupplier stopped) {
+    public MaintenanceResult carryOut(MaintenanceForecast plan, BooleanSupplier stopped) {
         var readBack = StepContext.detached(server).readBack();
         var runner =
                 new MaintenanceRunner(
@@ -38,11 +38,7 @@ public final class MaintenanceRun {
                         plan,
                         silence,
                         _ -> {});
-        var result = runner.run().result();
-        var judged =
-                result.isDone() && result.instances().isEmpty()
-                        ? runner.check(result.ending())
-                        : result;
-        return new PlanResult(plan, judged.ending(), judged.instances());
+        var result = runner.run();
+        return result.isDone() && result.instances().isEmpty() ? runner.check(result.ending()) : result;
     }
 }

@@ -13,10 +13,10 @@ import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.UserImpact;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.RestoreForecast;
-import dev.pileus.model.members.maintenance.PlanProgress.Stage;
-import dev.pileus.model.members.maintenance.PlanResult.Ending;
-import dev.pileus.model.members.maintenance.PlanResult.InstanceResult;
-import dev.pileus.model.members.maintenance.PlanResult.InstanceResult.Verdict;
+import dev.pileus.model.members.maintenance.MaintenanceProgress.Stage;
+import dev.pileus.model.members.maintenance.MaintenanceResult.Ending;
+import dev.pileus.model.change.expected.InstanceResult;
+import dev.pileus.model.change.expected.InstanceResult.Verdict;
 import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
@@ -386,12 +386,12 @@ class MaintenanceRunIT {
                 .toList();
     }
 
-    private static Map<String, String> locations(PlanResult result) {
+    private static Map<String, String> locations(MaintenanceResult result) {
         return result.instances().stream()
                 .collect(Collectors.toMap(one -> one.instance().name(), InstanceResult::location));
     }
 
-    private static void wentAsPlanned(PlanResult result) {
+    private static void wentAsPlanned(MaintenanceResult result) {
         assertThat(result.ending()).isEqualTo(new Ending.Done());
         assertThat(result.instances())
                 .isNotEmpty()

@@ -7,8 +7,8 @@ import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
-import dev.pileus.model.members.maintenance.PlanResult.Ending;
-import dev.pileus.model.members.maintenance.PlanResult.InstanceResult;
+import dev.pileus.model.members.maintenance.MaintenanceResult.Ending;
+import dev.pileus.model.change.expected.InstanceResult;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -109,7 +109,7 @@ class MaintenanceRunTest {
         }
     }
 
-    private PlanResult carryOut(Duration silence) {
+    private MaintenanceResult carryOut(Duration silence) {
         try (var client = server.client()) {
             return new MaintenanceRun(client, silence).carryOut(plan);
         }

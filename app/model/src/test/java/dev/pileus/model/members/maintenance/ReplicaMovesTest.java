@@ -2,6 +2,9 @@ package dev.pileus.model.members.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Clock;
+import dev.pileus.model.text.Language;
+import dev.pileus.model.text.Messages;
 import dev.pileus.api.Instance;
 import dev.pileus.model.change.power.PauseMark;
 import dev.pileus.model.cluster.state.ApartRules;
@@ -10,7 +13,7 @@ import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
-import dev.pileus.model.members.maintenance.PlanResult.Ending;
+import dev.pileus.model.members.maintenance.MaintenanceResult.Ending;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -110,7 +113,7 @@ class ReplicaMovesTest {
     private String failure(boolean cancelled) {
         try (var client = server.client()) {
             var result = new MaintenanceRun(client).carryOut(plan, () -> cancelled);
-            return ((Ending.Failed) result.ending()).words();
+            return new Messages(Language.ENGLISH, Clock.systemUTC()).text(((Ending.MoveFailed) result.ending()).words());
         }
     }
 }

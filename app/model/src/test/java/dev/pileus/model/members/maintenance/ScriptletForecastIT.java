@@ -15,7 +15,7 @@ import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.RestoreForecast;
 import dev.pileus.model.forecast.scriptlet.ScriptletResult;
 import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
-import dev.pileus.model.members.maintenance.PlanResult.InstanceResult;
+import dev.pileus.model.change.expected.InstanceResult;
 import dev.pileus.model.settings.placement.ScriptletExample;
 import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;

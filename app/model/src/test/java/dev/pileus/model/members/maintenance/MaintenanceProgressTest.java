@@ -7,13 +7,13 @@ import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
-import dev.pileus.model.members.maintenance.PlanProgress.Stage;
+import dev.pileus.model.members.maintenance.MaintenanceProgress.Stage;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class PlanProgressTest {
+class MaintenanceProgressTest {
     private static final EvacuationForecast PLAN =
             EvacuationForecast.of(
                     scene().running("m1", "a", "b", "c").image(), "m1", EvacuationMode.AUTOMATIC);

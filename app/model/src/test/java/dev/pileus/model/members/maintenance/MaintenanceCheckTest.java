@@ -16,16 +16,16 @@ import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.RestoreForecast;
-import dev.pileus.model.members.maintenance.PlanResult.Ending;
-import dev.pileus.model.members.maintenance.PlanResult.InstanceResult;
-import dev.pileus.model.members.maintenance.PlanResult.InstanceResult.Verdict;
+import dev.pileus.model.members.maintenance.MaintenanceResult.Ending;
+import dev.pileus.model.change.expected.InstanceResult;
+import dev.pileus.model.change.expected.InstanceResult.Verdict;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-class PlanCheckTest {
+class MaintenanceCheckTest {
     private static final Ending FAILED = new Ending.Failed("POST x", "no");
     private static final Ending DONE = new Ending.Done();
 
@@ -146,10 +146,10 @@ class PlanCheckTest {
         return EvacuationForecast.of(scene.image(), "m1", EvacuationMode.AUTOMATIC);
     }
 
-    private static PlanResult result(MaintenanceForecast plan, Ending ending, Scene after) {
+    private static MaintenanceResult result(MaintenanceForecast plan, Ending ending, Scene after) {
         ClusterImage now = after.image();
         var members = now.members().stream().map(MemberImage::member).toList();
-        return new PlanCheck(plan, members, now.instances())
+        return new MaintenanceCheck(plan, members, now.instances())
                 .result(ending);
     }
 }

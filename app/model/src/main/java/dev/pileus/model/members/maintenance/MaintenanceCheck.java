@@ -4,14 +4,13 @@ import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.change.expected.InstanceGoal;
-import dev.pileus.model.change.expected.InstanceGoal.Judgement;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
 import dev.pileus.model.forecast.maintenance.RestoreForecast;
-import dev.pileus.model.members.maintenance.PlanResult.Ending;
-import dev.pileus.model.members.maintenance.PlanResult.InstanceResult;
-import dev.pileus.model.members.maintenance.PlanResult.InstanceResult.Verdict;
+import dev.pileus.model.members.maintenance.MaintenanceResult.Ending;
+import dev.pileus.model.change.expected.InstanceResult;
+import dev.pileus.model.change.expected.InstanceResult.Verdict;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,15 +18,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Builds the [PlanResult] of an evacuation or restore that is not read back: one that has failed,
-/// or that a program runs without the runner.
-public final class PlanCheck {
+/// Builds the [MaintenanceResult] of an evacuation or restore that was not seen to complete, and so is not read back.
+final class MaintenanceCheck {
     private final MaintenanceForecast forecast;
     
     private final Map<String, MemberStatus> members;
     private final Map<InstanceKey, Instance> instances;
 
-    PlanCheck(
+    MaintenanceCheck(
             MaintenanceForecast forecast,
             List<ClusterMember> members,
             List<Instance> instances) {
@@ -45,10 +43,10 @@ public final class PlanCheck {
                                         InstanceKey::of, Function.identity(), (one, _) -> one));
     }
 
-    PlanResult result(Ending ending) {
+    MaintenanceResult result(Ending ending) {
         var planned = InstanceGoal.of(forecast).stream().map(this::result).toList();
         var results = Stream.concat(planned.stream(), unplanned(ending)).toList();
-        return new PlanResult(forecast, seen(ending, results), results);
+        return new MaintenanceResult(forecast, seen(ending, results), results);
     }
 
     /// Returns the instances that still run on an evacuated member although the plan had no goal
@@ -79,20 +77,11 @@ public final class PlanCheck {
     }
 
     private InstanceResult result(InstanceGoal goal) {
-        var found = Optional.ofNullable(instances.get(goal.key()));
-        return released(goal.key(), found.map(instance -> judge(goal, instance)));
-    }
-
-    private Judgement judge(InstanceGoal goal, Instance instance) {
+        var instance = instances.get(goal.key());
+        if (instance == null) {
+            return InstanceResult.gone(goal.key());
+        }
         boolean evacuated = members.get(instance.location()) == MemberStatus.EVACUATED;
-        return new Judgement(instance, goal.compare(instance, memberIsAsWanted(), evacuated));
-    }
-
-    /// Returns the released form of a judgement, which is empty for an instance that is gone.
-    public static InstanceResult released(InstanceKey key, Optional<Judgement> judgement) {
-        return judgement.orElse(null) instanceof Judgement(var instance, var match)
-                ? new InstanceResult(
-                        key, Verdict.valueOf(match.name()), instance.location(), instance.isUp())
-                : new InstanceResult(key, Verdict.GONE, "", false);
+        return goal.compare(instance, memberIsAsWanted(), evacuated);
     }
 }

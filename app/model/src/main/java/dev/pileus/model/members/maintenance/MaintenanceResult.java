@@ -1,16 +1,19 @@
 package dev.pileus.model.members.maintenance;
 
+import dev.pileus.model.text.Phrase;
+import java.util.Map;
+import dev.pileus.model.change.expected.InstanceResult;
 import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
 import dev.pileus.client.Failure;
 import dev.pileus.model.change.expected.InstanceGoal;
 import dev.pileus.model.cluster.InstanceKey;
 import java.util.List;
 
-/// The result of running a plan: how the run ended, and the outcome for each instance.
+/// The result of an evacuation or restore: how the run ended, and the outcome for each instance.
 ///
 /// @param instances in the plan's order; empty when they could not be read afterwards
-public record PlanResult(MaintenanceForecast forecast, Ending ending, List<InstanceResult> instances) {
-    public PlanResult {
+public record MaintenanceResult(MaintenanceForecast forecast, Ending ending, List<InstanceResult> instances) {
+    public MaintenanceResult {
         instances = List.copyOf(instances);
     }
 
@@ -23,7 +26,7 @@ public record PlanResult(MaintenanceForecast forecast, Ending ending, List<Insta
         return isDone()
                 && isChecked()
                 && instances.stream()
-                        .allMatch(one -> one.verdict() == InstanceResult.Verdict.AS_PLANNED);
+                        .allMatch(instance -> instance.verdict() == InstanceResult.Verdict.AS_PLANNED);
     }
 
     /// Returns whether the instances were compared with the plan after the run; false if they could
@@ -32,18 +35,24 @@ public record PlanResult(MaintenanceForecast forecast, Ending ending, List<Insta
         return !instances.isEmpty() || InstanceGoal.predicted(forecast).isEmpty();
     }
 
+    /// Returns this result with the instances as the read-back has last found them.
+    public MaintenanceResult with(Map<InstanceKey, InstanceResult> found) {
+        var goals = InstanceGoal.predicted(forecast).stream().map(InstanceGoal::key);
+        return new MaintenanceResult(forecast, ending, goals.filter(found::containsKey).map(found::get).toList());
+    }
+
     /// Returns the instances that must be started manually.
     public List<InstanceResult> leftStopped() {
         return instances.stream()
-                .filter(one -> one.verdict() == InstanceResult.Verdict.LEFT_STOPPED)
+                .filter(instance -> instance.verdict() == InstanceResult.Verdict.LEFT_STOPPED)
                 .toList();
     }
 
     /// Returns the number of instances that were handled, on the planned member or on another.
     public long handled() {
         return instances.stream()
-                .filter(one -> one.verdict() != InstanceResult.Verdict.GONE)
-                .filter(one -> !one.isOpen())
+                .filter(instance -> instance.verdict() != InstanceResult.Verdict.GONE)
+                .filter(instance -> !instance.isOpen())
                 .count();
     }
 
@@ -58,6 +67,9 @@ public record PlanResult(MaintenanceForecast forecast, Ending ending, List<Insta
         /// @param words the server's error message
         record Failed(String request, String words) implements Ending {}
 
+        /// One of the console's own moves has failed or was cancelled, before the server's operation.
+        record MoveFailed(Phrase words) implements Ending {}
+
         /// The request was not delivered or was refused. No operation was started, unless the
         /// thread was interrupted during the request.
         record NotBegun(String request, String endpoint, Failure failure) implements Ending {}
@@ -70,33 +82,4 @@ public record PlanResult(MaintenanceForecast forecast, Ending ending, List<Insta
         record Unseen(String request) implements Ending {}
     }
 
-    /// The state of one instance after the run.
-    ///
-    /// @param location the instance's member; empty if the instance no longer exists
-    /// @param running whether the instance is running or frozen
-    public record InstanceResult(
-            InstanceKey instance, Verdict verdict, String location, boolean running) {
-        /// How the state of an instance compares with the plan.
-        public enum Verdict {
-            AS_PLANNED,
-            /// The instance was moved, but to a different member than predicted.
-            ELSEWHERE,
-            /// The instance is still on its original member and was not handled.
-            NOT_MOVED,
-            /// The instance is stopped and needs a manual start: it was planned to run, or it ran
-            /// before and no restore will start it.
-            LEFT_STOPPED,
-            /// The instance is on its planned member, but runs although it was planned to be
-            /// stopped.
-            STILL_RUNS,
-            /// There is no such instance any more.
-            GONE
-        }
-
-        /// Returns whether the instance needs further action: it was not moved, or was left
-        /// stopped.
-        public boolean isOpen() {
-            return verdict == Verdict.NOT_MOVED || verdict == Verdict.LEFT_STOPPED;
-        }
     }
-}

@@ -2,6 +2,7 @@ package dev.pileus.model.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.members.maintenance.MaintenanceRunner;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.cluster.state.ApartRules;
@@ -15,7 +16,7 @@ import dev.pileus.model.text.Messages;
 import java.time.Clock;
 import org.junit.jupiter.api.Test;
 
-class MaintenanceAttemptTest {
+class MaintenanceRunnerTest {
     @Test
     void translatesWhyAnOwnMoveHasFailed() throws Exception {
         var image =
@@ -27,15 +28,14 @@ class MaintenanceAttemptTest {
                 var client = server.client()) {
             server.answers("/1.0/instances/db1", "{\"status_code\":102,\"location\":\"m2\"}");
 
-            var attempt =
-                    MaintenanceAttempt.run(
+            var result = new MaintenanceRunner(
                             StepContext.detached(client),
                             EvacuationForecast.of(
                                     image, "m1", EvacuationMode.AUTOMATIC),
-                            _ -> {});
+                            _ -> {}).run();
 
             var japanese = new Messages(Language.JAPANESE, Clock.systemUTC());
-            assertThat(japanese.text(attempt.headline().detail())).startsWith("移動後の db1 の準備");
+            assertThat(japanese.text(OutcomeTexts.headline(result).detail())).startsWith("移動後の db1 の準備");
         }
     }
 }
