@@ -35,7 +35,7 @@ final class VerdictCommand extends ConsoleCommand {
                     HostInquiry.inform(
                             cluster.hosts(invocation), image, List.of(member), invocation.clock());
             var verdict = MemberVerdict.of(informed, member);
-            
+
             var briefing = VerdictBriefings.of(verdict, informed, invocation.messages());
             invocation.println(briefing.head().sentences());
             BriefingText.lines(briefing, invocation).forEach(invocation::println);

@@ -88,7 +88,8 @@ class MaintenanceIT {
             var planned =
                     targets(
                             window.image(),
-                            EvacuationForecast.of(window.image(), member, EvacuationMode.AUTOMATIC));
+                            EvacuationForecast.of(
+                                    window.image(), member, EvacuationMode.AUTOMATIC));
 
             hold("#card-" + member, window);
             robot.moveTo(window.middleOf(TRAY));

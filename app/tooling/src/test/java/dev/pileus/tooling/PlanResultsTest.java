@@ -48,9 +48,7 @@ class PlanResultsTest {
                     entry("CopyRun$Stage", "CopyRun states the result"),
                     entry("DatabaseRepair$StillLost", READS),
                     entry("ExportPlan$Export", READS),
-                    
                     entry("JoinPlan$Join", "its caller follows the join in the cluster's state"),
-                    
                     entry("MissingSubject", READS),
                     entry("ProofPlan", "ProofRun states the result"),
                     entry("Reconfiguration", REPAIRS),

@@ -1,6 +1,5 @@
 package dev.pileus.desktop.inspector;
 
-import dev.pileus.model.members.Replacements;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.base.LatestTask;
@@ -21,7 +20,7 @@ import dev.pileus.model.forecast.FailureImpact;
 import dev.pileus.model.forecast.status.MemberStanding;
 import dev.pileus.model.forecast.status.States;
 import dev.pileus.model.forecast.status.WhatIf;
-import dev.pileus.model.join.check.ClusterChecks;
+import dev.pileus.model.members.Replacements;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -125,8 +124,7 @@ final class MemberController {
         showFailure(member, image);
         // Replace takes the place of Edit, so that Remove keeps its button.
         offers.keepInMenu(action ->
-                Replacements.isOffered(image, member.name())
-                        && action.id().equals("member.edit"));
+                Replacements.isOffered(image, member.name()) && action.id().equals("member.edit"));
         offers.offer(new Entity.Member(member.name()));
         busy = !MemberOperations.unfinished(image, member.name()).isEmpty();
         withdrawOutdatedYes();

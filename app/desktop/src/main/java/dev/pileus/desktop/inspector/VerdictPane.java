@@ -1,12 +1,12 @@
 package dev.pileus.desktop.inspector;
 
-import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.change.BriefingPane;
 import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.change.Briefing;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.model.forecast.status.VerdictRow;
 import dev.pileus.model.members.maintenance.VerdictBriefings;
 import dev.pileus.model.text.Messages;

@@ -1,6 +1,5 @@
 package dev.pileus.desktop.join;
 
-import dev.pileus.model.members.Replacements;
 import dev.pileus.api.JoinToken;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.cluster.ClusterStatus;
@@ -13,8 +12,8 @@ import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.connections.Connector;
 import dev.pileus.model.join.MembershipPlan;
-import dev.pileus.model.join.check.ClusterChecks;
 import dev.pileus.model.join.token.JoinInvitation;
+import dev.pileus.model.members.Replacements;
 import dev.pileus.model.members.tokens.ExpectedMember;
 import dev.pileus.model.members.tokens.JoinPlacement;
 import dev.pileus.model.members.tokens.RevokeTokenRequest;

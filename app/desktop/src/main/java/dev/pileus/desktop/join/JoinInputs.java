@@ -1,13 +1,12 @@
 package dev.pileus.desktop.join;
 
-import dev.pileus.model.members.Replacements;
 import dev.pileus.api.MemberConfigKey;
 import dev.pileus.desktop.wizards.Form;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.join.check.ClusterChecks;
 import dev.pileus.model.join.token.JoinInvitation;
 import dev.pileus.model.join.token.MemberSettings;
 import dev.pileus.model.join.token.NewCluster;
+import dev.pileus.model.members.Replacements;
 import dev.pileus.model.members.tokens.ExpectedMember;
 import dev.pileus.model.members.tokens.JoinPlacement;
 import dev.pileus.model.text.Phrase;

@@ -45,7 +45,7 @@ public final class Forecasts {
 
     /// Summarizes an evacuation and its effect on the quorum, or gives its first obstacle.
     public DragForecast evacuation(EvacuationForecast forecast) {
-        
+
         if (!forecast.canRun()) {
             var why = messages.text(CautionTexts.obstacle(forecast.obstacles().getFirst()));
             return new DragForecast(why, "", Tone.DANGER, Map.of());
@@ -53,12 +53,15 @@ public final class Forecasts {
         var quorum = QuorumTexts.of(forecast.member(), forecast.quorum());
         var verdict = startRisk(forecast).filter(_ -> quorum.tone() != Tone.DANGER).orElse(quorum);
         return new DragForecast(
-                sentence(forecast), messages.text(verdict.headline()), verdict.tone(), forecast.arrivals());
+                sentence(forecast),
+                messages.text(verdict.headline()),
+                verdict.tone(),
+                forecast.arrivals());
     }
 
     /// Summarizes a restore, or gives its first obstacle.
     public DragForecast restore(RestoreForecast forecast) {
-        
+
         if (!forecast.canRun()) {
             var why = messages.text(CautionTexts.obstacle(forecast.obstacles().getFirst()));
             return new DragForecast(why, "", Tone.DANGER, Map.of());
@@ -108,7 +111,9 @@ public final class Forecasts {
                 messages.text(new Phrase.Joined(" ", sentences)),
                 messages.text(verdict.headline()),
                 verdict.tone(),
-                evacuation.<Map<String, Integer>>map(EvacuationForecast::arrivals).orElse(Map.of()));
+                evacuation
+                        .<Map<String, Integer>>map(EvacuationForecast::arrivals)
+                        .orElse(Map.of()));
     }
 
     private String sentence(EvacuationForecast forecast) {
@@ -125,8 +130,10 @@ public final class Forecasts {
                         .filter(one -> one.destination() instanceof Destination.NoMemberFits)
                         .count();
 
-        var rest = nowhere > 0 ? messages.text("plan.drop.nowhere", nowhere) : interruptions(forecast);
-        return messages.text("plan.drop.evacuate", forecast.member(), moves(forecast.instances()), rest);
+        var rest =
+                nowhere > 0 ? messages.text("plan.drop.nowhere", nowhere) : interruptions(forecast);
+        return messages.text(
+                "plan.drop.evacuate", forecast.member(), moves(forecast.instances()), rest);
     }
 
     private String interruptions(EvacuationForecast forecast) {

@@ -2,8 +2,6 @@ package dev.pileus.desktop.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.members.ServiceWarnings;
-import dev.pileus.model.forecast.maintenance.MemberData;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
 import dev.pileus.api.Product;
@@ -20,13 +18,14 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.StockCommands;
-import dev.pileus.model.forecast.VolumeMove;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
+import dev.pileus.model.forecast.maintenance.MemberData;
 import dev.pileus.model.forecast.maintenance.RemovalForecast;
 import dev.pileus.model.instances.move.InstanceMove;
 import dev.pileus.model.members.CephRemovalPlan;
 import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.members.RemovalPlan;
+import dev.pileus.model.members.ServiceWarnings;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Phrase;
 import java.time.Instant;
@@ -64,10 +63,24 @@ class MemberPlansIT {
     }
 
     private RemovalPlan removal(String member, StorageVolume... volumes) {
-        var plain = RemovalForecast.of(image, member, Optional.of(Map.of("default", List.of(volumes))), "");
-        var forecast = new RemovalForecast(member, plain.answers(), plain.evacuation(), plain.staying(), plain.lost(), plain.rescuable(),
-                new MemberData(plain.data().volumes(), true, List.of("debian/12"), true), plain.isContact(), plain.votes(), plain.obstacles(), plain.dependencies());
-        return new RemovalPlan(forecast, COMMANDS, new CephRemovalPlan.None(), false, ServiceWarnings.NONE);
+        var plain =
+                RemovalForecast.of(
+                        image, member, Optional.of(Map.of("default", List.of(volumes))), "");
+        var forecast =
+                new RemovalForecast(
+                        member,
+                        plain.answers(),
+                        plain.evacuation(),
+                        plain.staying(),
+                        plain.lost(),
+                        plain.rescuable(),
+                        new MemberData(plain.data().volumes(), true, List.of("debian/12"), true),
+                        plain.isContact(),
+                        plain.votes(),
+                        plain.obstacles(),
+                        plain.dependencies());
+        return new RemovalPlan(
+                forecast, COMMANDS, new CephRemovalPlan.None(), false, ServiceWarnings.NONE);
     }
 
     private static StorageVolume volume(String name, String location, String... users) {
@@ -108,7 +121,8 @@ class MemberPlansIT {
         var faulty = SampleCluster.with(List.of(Json.mapper().convertValue(db, Instance.class)));
         show(
                 MaintenancePlan.of(
-                        EvacuationForecast.of(faulty, "node3", EvacuationMode.AUTOMATIC), COMMANDS));
+                        EvacuationForecast.of(faulty, "node3", EvacuationMode.AUTOMATIC),
+                        COMMANDS));
         window.photograph("plan-start-risks");
         assertThat(window.says("db stays stopped")).isTrue();
         assertThat(window.says("db may stay stopped")).isTrue();

@@ -37,8 +37,7 @@ class ScriptedDragTest {
 
         assertThat(
                         forecasts
-                                .evacuation(
-                                        EvacuationForecast.under(image, "node3", scriptlet))
+                                .evacuation(EvacuationForecast.under(image, "node3", scriptlet))
                                 .toString())
                 .contains(sentence);
     }

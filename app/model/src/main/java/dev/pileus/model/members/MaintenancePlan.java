@@ -1,48 +1,46 @@
 package dev.pileus.model.members;
 
-import java.util.stream.Collectors;
-import dev.pileus.model.forecast.PlanStep;
-import dev.pileus.model.members.maintenance.MaintenanceRunner;
-import dev.pileus.model.forecast.status.QuorumTexts;
-import dev.pileus.model.members.maintenance.MaintenanceResult;
-import dev.pileus.model.change.RefusedPlan;
-import dev.pileus.model.forecast.RestoreMode;
-import dev.pileus.model.forecast.maintenance.RestoreForecast;
-import dev.pileus.model.change.PlannedChange.FollowUp;
-import dev.pileus.model.forecast.maintenance.EvacuationForecast;
-import java.util.ArrayList;
-import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlanSheet.State;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.PlannedChange.FollowUp;
+import dev.pileus.model.change.RefusedPlan;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.expected.ExpectedInstance;
 import dev.pileus.model.change.expected.ExpectedMaintenance;
+import dev.pileus.model.change.expected.InstanceResult;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.forecast.EvacuationMode;
+import dev.pileus.model.forecast.PlanStep;
+import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.StockCommands;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
+import dev.pileus.model.forecast.maintenance.RestoreForecast;
 import dev.pileus.model.forecast.status.InstanceTexts;
+import dev.pileus.model.forecast.status.QuorumTexts;
 import dev.pileus.model.instances.PowerChange;
 import dev.pileus.model.members.maintenance.MaintenanceEffects;
 import dev.pileus.model.members.maintenance.MaintenanceProgress;
-import dev.pileus.model.members.maintenance.MaintenanceProgress;
-import dev.pileus.model.change.expected.InstanceResult;
+import dev.pileus.model.members.maintenance.MaintenanceResult;
+import dev.pileus.model.members.maintenance.MaintenanceRunner;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The evacuation or restore of a member, with one row per instance. The server runs it as a single
@@ -50,35 +48,51 @@ import java.util.stream.Stream;
 ///
 /// @param domain the member's new failure domain; empty to keep the current one
 /// @param ceph whether the member is evacuated while its Ceph daemons keep running
-public record MaintenancePlan(MaintenanceForecast forecast, StockCommands commands, String domain, boolean ceph, ServiceWarnings services) implements PlannedChange {
+public record MaintenancePlan(
+        MaintenanceForecast forecast,
+        StockCommands commands,
+        String domain,
+        boolean ceph,
+        ServiceWarnings services)
+        implements PlannedChange {
 
     /// Returns the plan of a forecast alone, for a caller that asks the host's services itself.
     public static MaintenancePlan of(MaintenanceForecast forecast, StockCommands commands) {
         return new MaintenancePlan(forecast, commands, "", false, ServiceWarnings.NONE);
     }
 
-    public static MaintenancePlan evacuation(ClusterImage image, String member, EvacuationMode mode, StockCommands commands) {
+    public static MaintenancePlan evacuation(
+            ClusterImage image, String member, EvacuationMode mode, StockCommands commands) {
         var forecast = EvacuationForecast.of(image, member, mode, commands.remote());
         boolean ceph = image.member(member).filter(MemberImage::hasManagedCeph).isPresent();
-        var services = forecast.canRun() && MaintenanceRefusals.of(forecast, image).isEmpty()
-                        ? ServiceWarnings.ofEvacuation(image, member) : ServiceWarnings.NONE;
+        var services =
+                forecast.canRun() && MaintenanceRefusals.of(forecast, image).isEmpty()
+                        ? ServiceWarnings.ofEvacuation(image, member)
+                        : ServiceWarnings.NONE;
         return new MaintenancePlan(forecast, commands, "", ceph, services);
     }
 
-    public static MaintenancePlan restore(ClusterImage image, String member, RestoreMode mode, String domain, StockCommands commands) {
+    public static MaintenancePlan restore(
+            ClusterImage image,
+            String member,
+            RestoreMode mode,
+            String domain,
+            StockCommands commands) {
         var forecast = RestoreForecast.of(image, member, mode, commands.remote());
         return new MaintenancePlan(forecast, commands, domain, false, ServiceWarnings.NONE);
     }
 
     /// Returns this plan, or a [RefusedPlan] if a fault that Health reports is certain to fail it.
     public PlannedChange orRefused(ClusterImage image) {
-        return MaintenanceRefusals.of(forecast, image).map(reason -> RefusedPlan.of(this, reason)).orElse(this);
+        return MaintenanceRefusals.of(forecast, image)
+                .map(reason -> RefusedPlan.of(this, reason))
+                .orElse(this);
     }
 
     @Override
     public PlanSheet sheet(Messages messages) {
         return new MaintenanceTexts(messages).sheet(this);
-}
+    }
 
     @Override
     public List<Remark> verdicts() {
@@ -87,7 +101,9 @@ public record MaintenancePlan(MaintenanceForecast forecast, StockCommands comman
         }
         var quorum = QuorumTexts.of(forecast.member(), evacuation.quorum());
         // The quorum's verdict alone would suggest that a member of Ceph may go down.
-        return ceph ? List.of(quorum, Remark.caution("plan.result.ceph", forecast.member())) : List.of(quorum);
+        return ceph
+                ? List.of(quorum, Remark.caution("plan.result.ceph", forecast.member()))
+                : List.of(quorum);
     }
 
     @Override
@@ -104,11 +120,10 @@ public record MaintenancePlan(MaintenanceForecast forecast, StockCommands comman
         return !domain.isEmpty() && forecast.canRun();
     }
 
-    
-
     /// Returns the equivalent commands of the stock client, one a line.
-String commandLines() {
-var following = forecast.steps().stream().map(PlanStep::command).collect(Collectors.joining("\n"));
+    String commandLines() {
+        var following =
+                forecast.steps().stream().map(PlanStep::command).collect(Collectors.joining("\n"));
         if (!changesDomain()) {
             return following;
         }
@@ -131,18 +146,11 @@ var following = forecast.steps().stream().map(PlanStep::command).collect(Collect
     }
 
     @Override
-    public List<DataIdentity> destroys(ClusterImage image) {
-        return DataIdentity.of(MaintenanceTexts.deleted(forecast).orElse(List.of()), image);
-    }
-
-    @Override
     public List<Effect> effects(ClusterImage image) {
-        return Stream.concat(services.effects().stream(), MaintenanceEffects.of(forecast, image).stream()).toList();
-    }
-
-    @Override
-    public boolean isDestructive() {
-        return MaintenanceTexts.deleted(forecast).isPresent();
+        return Stream.concat(
+                        services.effects().stream(),
+                        MaintenanceEffects.of(forecast, image).stream())
+                .toList();
     }
 
     @Override
@@ -169,7 +177,9 @@ var following = forecast.steps().stream().map(PlanStep::command).collect(Collect
         var judged = new ConcurrentHashMap<InstanceKey, InstanceResult>();
         var took = new AtomicReference<>(Duration.ZERO);
         var expected =
-                readBack.withBaselines(ExpectedMaintenance.of(forecast, took::get, found -> judged.put(found.instance(), found)));
+                readBack.withBaselines(
+                        ExpectedMaintenance.of(
+                                forecast, took::get, found -> judged.put(found.instance(), found)));
         if (!domain.isEmpty()) {
             context.server()
                     .members()
@@ -177,10 +187,10 @@ var following = forecast.steps().stream().map(PlanStep::command).collect(Collect
         }
         long begun = System.nanoTime();
 
-        var result = new MaintenanceRunner(context, forecast, what -> progress.tell(what, -1)).run();
+        var result =
+                new MaintenanceRunner(context, forecast, what -> progress.tell(what, -1)).run();
         if (!result.isDone()) {
-            result
-                    .leftStopped()
+            result.leftStopped()
                     .forEach(left -> readBack.found(ExpectedInstance.leftStopped(left.instance())));
             return outcome(result, true);
         }
@@ -197,7 +207,8 @@ var following = forecast.steps().stream().map(PlanStep::command).collect(Collect
     Outcome outcome(MaintenanceResult result, boolean confirmed) {
         var states = new HashMap<Object, State>();
         for (var instance : result.instances()) {
-            boolean doubtful = !confirmed && instance.verdict() == InstanceResult.Verdict.AS_PLANNED;
+            boolean doubtful =
+                    !confirmed && instance.verdict() == InstanceResult.Verdict.AS_PLANNED;
             states.put(instance.instance(), doubtful ? State.DONE : state(instance));
         }
         var remarks =

@@ -7,7 +7,6 @@ import dev.pileus.model.forecast.Caution;
 import dev.pileus.model.forecast.Destination;
 import dev.pileus.model.forecast.Destination.Obstacle;
 import dev.pileus.model.forecast.InstanceForecast;
-import dev.pileus.model.forecast.PlanStep;
 import dev.pileus.model.forecast.Quorum.MemberCount;
 import dev.pileus.model.forecast.UserImpact;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
@@ -17,7 +16,6 @@ import dev.pileus.model.forecast.maintenance.RestoreForecast.ReturnForecast;
 import dev.pileus.model.forecast.start.StartRisk;
 import dev.pileus.model.forecast.status.CautionTexts;
 import dev.pileus.model.forecast.status.InstanceTexts;
-import dev.pileus.model.forecast.status.QuorumTexts;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -48,7 +46,8 @@ public final class MaintenanceTexts {
 
     private PlanSheet evacuation(MaintenancePlan plan, EvacuationForecast forecast) {
         var member = forecast.member();
-        var leaving = forecast.instances().stream().filter(one -> leaves(one.destination())).count();
+        var leaving =
+                forecast.instances().stream().filter(one -> leaves(one.destination())).count();
         var deleted =
                 forecast.instances().stream()
                         .filter(one -> one.destination() instanceof Destination.Deleted)
@@ -100,7 +99,11 @@ public final class MaintenanceTexts {
 
     private PlanSheet.Approval approval(String title, MaintenancePlan plan) {
         var statement = plan.acknowledgement();
-        return new PlanSheet.Approval(messages.text(title), plan.forecast().canRun(), statement.isPresent(), statement.map(messages::text).orElse(""));
+        return new PlanSheet.Approval(
+                messages.text(title),
+                plan.forecast().canRun(),
+                statement.isPresent(),
+                statement.map(messages::text).orElse(""));
     }
 
     /// Returns the statement that the user must confirm if the plan deletes instances.
@@ -239,10 +242,8 @@ public final class MaintenanceTexts {
     }
 
     private static List<Remark> remarks(MaintenancePlan plan) {
-return Stream.concat(plan.obstacles().stream(), plan.cautions().stream()).toList();
-}
-
-    
+        return Stream.concat(plan.obstacles().stream(), plan.cautions().stream()).toList();
+    }
 
     static List<Remark> obstacles(MaintenanceForecast forecast) {
         return forecast.obstacles().stream()
@@ -262,10 +263,6 @@ return Stream.concat(plan.obstacles().stream(), plan.cautions().stream()).toList
         forecast.sharing().forEach(risk -> remarks.add(risk.remark()));
         return List.copyOf(remarks);
     }
-
-    
-
-    
 
     private static Phrase meanwhile(UserImpact impact) {
         return Phrase.of("plan.meanwhile." + InstanceTexts.word(impact));

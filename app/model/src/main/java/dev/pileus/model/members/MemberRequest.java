@@ -6,7 +6,6 @@ import dev.pileus.model.change.Need;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.change.RefusedPlan;
 import dev.pileus.model.change.Right;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
@@ -61,7 +60,8 @@ public sealed interface MemberRequest extends PlanRequest {
         @Override
         public PlannedChange draft(PlanFacts facts) {
             var image = ReplicaReadiness.inform(facts);
-            return MaintenancePlan.evacuation(image, member, mode, facts.commands()).orRefused(image);
+            return MaintenancePlan.evacuation(image, member, mode, facts.commands())
+                    .orRefused(image);
         }
 
         @Override
@@ -93,7 +93,8 @@ public sealed interface MemberRequest extends PlanRequest {
         @Override
         public PlannedChange draft(PlanFacts facts) {
             var image = ReplicaReadiness.inform(facts);
-            return MaintenancePlan.restore(image, member, mode, domain, facts.commands()).orRefused(image);
+            return MaintenancePlan.restore(image, member, mode, domain, facts.commands())
+                    .orRefused(image);
         }
 
         @Override

@@ -1,14 +1,14 @@
 package dev.pileus.model.members;
 
-import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
 import dev.pileus.client.Failure;
+import dev.pileus.model.change.expected.InstanceResult;
 import dev.pileus.model.forecast.InstanceForecast;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
+import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
 import dev.pileus.model.forecast.maintenance.RestoreForecast;
 import dev.pileus.model.forecast.status.InstanceTexts;
 import dev.pileus.model.members.maintenance.MaintenanceResult;
 import dev.pileus.model.members.maintenance.MaintenanceResult.Ending;
-import dev.pileus.model.change.expected.InstanceResult;
 import dev.pileus.model.text.LoginTexts;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -24,8 +24,8 @@ public final class OutcomeTexts {
     private OutcomeTexts() {}
 
     /// Returns the headline, followed by how the instances differ from the plan.
-public static List<Remark> of(MaintenanceResult result) {
-var headline = headline(result);
+    public static List<Remark> of(MaintenanceResult result) {
+        var headline = headline(result);
         var more =
                 differences(result).stream()
                         .filter(one -> !one.sentences().equals(headline.detail()));
@@ -36,7 +36,9 @@ var headline = headline(result);
     /// is never shown as a plain success, since the next action is often to switch the host off.
     static Remark withCeph(Remark completed, MaintenanceForecast forecast) {
         return new Remark(
-                Tone.CAUTION, completed.sentences(), Phrase.of("plan.result.ceph", forecast.member()));
+                Tone.CAUTION,
+                completed.sentences(),
+                Phrase.of("plan.result.ceph", forecast.member()));
     }
 
     /// Returns how the instances differ from the plan, the most serious difference first.
@@ -87,8 +89,9 @@ var headline = headline(result);
         var member = result.forecast().member();
         return switch (result.ending()) {
             case Ending.Done() -> done(result);
-            case Ending.Failed(var request, var words) -> failed(result, Phrase.of("plan.result.words", member, request, words));
-case Ending.MoveFailed(var words) -> failed(result, words);
+            case Ending.Failed(var request, var words) ->
+                    failed(result, Phrase.of("plan.result.words", member, request, words));
+            case Ending.MoveFailed(var words) -> failed(result, words);
             case Ending.NotBegun(var request, var endpoint, var failure) ->
                     new Remark(
                             Tone.DANGER,
@@ -109,7 +112,12 @@ case Ending.MoveFailed(var words) -> failed(result, words);
 
     private static Remark failed(MaintenanceResult result, Phrase reason) {
         var member = result.forecast().member();
-        return new Remark(Tone.DANGER, result.isChecked() ? Phrase.of(key(result, "failed"), member, changed(result)) : Phrase.of(key(result, "failedUnchecked"), member), reason);
+        return new Remark(
+                Tone.DANGER,
+                result.isChecked()
+                        ? Phrase.of(key(result, "failed"), member, changed(result))
+                        : Phrase.of(key(result, "failedUnchecked"), member),
+                reason);
     }
 
     /// Counts the instances that an evacuation moved or stopped, or that a restore brought back,
@@ -190,7 +198,8 @@ case Ending.MoveFailed(var words) -> failed(result, words);
         };
     }
 
-    private static List<InstanceResult> with(MaintenanceResult result, InstanceResult.Verdict verdict) {
+    private static List<InstanceResult> with(
+            MaintenanceResult result, InstanceResult.Verdict verdict) {
         return result.instances().stream().filter(one -> one.verdict() == verdict).toList();
     }
 

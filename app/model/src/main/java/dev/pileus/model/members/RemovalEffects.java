@@ -1,60 +1,109 @@
 package dev.pileus.model.members;
 
 import dev.pileus.model.change.Affected;
+import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.Effect.Kind;
 import dev.pileus.model.change.MicroCloud;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.state.OwnWork;
 import dev.pileus.model.definitions.RsyncLosses;
-import dev.pileus.model.join.check.ClusterChecks;
+import dev.pileus.model.forecast.VolumeMove;
+import dev.pileus.model.forecast.status.InstanceTexts;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The effects of removing a member.
-final class RemovalEffects {
-    private RemovalEffects() {}
+/// The effects of a removal, without those of its evacuation.
+record RemovalEffects(RemovalPlan plan, ClusterImage image) {
 
-    /// Returns the effects of a removal, without those of its evacuation.
-    static List<Effect> of(RemovalPlan plan, ClusterImage image) {
+    List<Effect> all() {
         var removal = plan.forecast();
-        var member = Affected.Type.MEMBER.named(removal.member());
         var effects =
                 new ArrayList<>(MicroCloud.ofRemoval(image, removal.member(), removal.answers()));
         if (removal.answers()) {
-            effects.add(Effect.remains(member).because(Phrase.of("members.effect.storage")));
+            effects.add(Effect.remains(member()).because(Phrase.of("members.effect.storage")));
             for (var move : removal.data().volumes()) {
                 move.target()
                         .flatMap(_ -> RsyncLosses.ofVolume(image, move.pool(), move.volume()))
                         .ifPresent(effects::add);
             }
-            return effects;
+        }
+        effects.addAll(losses());
+        return effects;
+    }
+
+    /// Returns what a removal by force loses; empty for a member that answers.
+    List<Effect> losses() {
+        var removal = plan.forecast();
+        if (removal.answers()) {
+            return List.of();
         }
         boolean leftOut = OwnWork.of(image).isLeftOut(removal.member());
-        var advice = Phrase.of(leftOut ? "repair.effect.save" : "members.effect.start");
-        var rescue = Phrase.of("members.effect.rescue");
-        if (Replacements.isOffered(image, removal.member())) {
-            advice = Phrase.of("members.effect.replace", advice);
-            rescue = Phrase.of("members.effect.replace", rescue);
-        }
+        var advice = advice(leftOut ? "repair.effect.save" : "members.effect.start");
+        var rescue = advice("members.effect.rescue");
         var rescuable = removal.rescuable().stream().map(Affected::of).toList();
-        var lost = new ArrayList<>(plan.destroys(image).stream().map(Affected::of).toList());
-        removal.data().images().forEach(name -> lost.add(Affected.Type.IMAGE.named(name)));
-        // The dangers of a forced removal are the lists of these losses.
-        var grounds =
-                plan.ownCautions().stream().filter(remark -> remark.tone() == Tone.DANGER).toList();
-        for (var subject : lost) {
+        var losses = new ArrayList<Effect>();
+        for (var data : lostData()) {
+            var subject = Affected.of(data);
             var reason = rescuable.contains(subject) ? rescue : advice;
-            effects.add(
-                    Effect.of(Kind.DATA_LOST, subject, "effect.lost")
-                            .because(reason)
-                            .withGrounds(grounds));
+            losses.add(lost(subject).because(reason).destroying(List.of(data)));
         }
-        if (lost.isEmpty() || !removal.data().volumesKnown()) {
-            effects.add(Effect.remains(member).because(advice).withGrounds(grounds));
+        for (var name : removal.data().images()) {
+            losses.add(lost(Affected.Type.IMAGE.named(name)).because(advice));
         }
-        return effects;
+        if (losses.isEmpty() || !removal.data().volumesKnown()) {
+            losses.add(Effect.remains(member()).because(advice));
+        }
+        var grounds = grounds();
+        losses.replaceAll(loss -> loss.withGrounds(grounds));
+        return losses;
+    }
+
+    private List<DataIdentity> lostData() {
+        var data = new ArrayList<>(DataIdentity.of(plan.forecast().lost(), image));
+        for (var move : plan.forecast().data().volumes()) {
+            data.add(DataIdentity.of(move.pool(), move.volume()));
+        }
+        return data;
+    }
+
+    /// Returns the warnings that list the losses.
+    private List<Remark> grounds() {
+        var removal = plan.forecast();
+        var grounds = new ArrayList<>(plan.ceph().cautions());
+        grounds.removeIf(remark -> remark.tone() != Tone.DANGER);
+        var rescuable = removal.rescuable();
+        if (!rescuable.isEmpty()) {
+            grounds.add(
+                    new Remark(
+                            Tone.DANGER,
+                            Phrase.of(
+                                    "members.forget.rescuable",
+                                    InstanceTexts.names(rescuable),
+                                    rescuable.size()),
+                            Phrase.of("members.forget.rescuable.detail", removal.member())));
+        }
+        grounds.add(new Remark(Tone.DANGER, plan.text("lost"), plan.text("lost.detail")));
+        var volumes = removal.data().volumes().stream().map(VolumeMove::title).toList();
+        RemovalRemarks.name(Tone.DANGER, "members.forget.volumes", volumes).ifPresent(grounds::add);
+        plan.onlyCopies().ifPresent(grounds::add);
+        return grounds;
+    }
+
+    private Phrase advice(String key) {
+        return Replacements.isOffered(image, plan.forecast().member())
+                ? Phrase.of("members.effect.replace", Phrase.of(key))
+                : Phrase.of(key);
+    }
+
+    private Affected member() {
+        return Affected.Type.MEMBER.named(plan.forecast().member());
+    }
+
+    private static Effect lost(Affected subject) {
+        return Effect.of(Kind.DATA_LOST, subject, "effect.lost");
     }
 }

@@ -1,12 +1,11 @@
 package dev.pileus.model.members;
 
-import dev.pileus.model.change.StepContext;
-import dev.pileus.model.change.Outcome;
 import dev.pileus.api.StorageVolume;
-import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.MicroCloud;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.forecast.PlanStep;
@@ -14,7 +13,6 @@ import dev.pileus.model.forecast.StockCommand;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.forecast.VolumeMove;
 import dev.pileus.model.forecast.maintenance.RemovalForecast;
-import dev.pileus.model.cluster.ImageTexts;
 import dev.pileus.model.forecast.status.QuorumTexts;
 import dev.pileus.model.hosts.AdminCommands;
 import dev.pileus.model.members.RemovalTasks.Carry;
@@ -37,7 +35,13 @@ import java.util.stream.Stream;
 /// is removed by force, and everything stored on it is lost.
 ///
 /// @param inMicroCloud whether the result names the command that completes the removal
-public record RemovalPlan(RemovalForecast forecast, StockCommands commands, CephRemovalPlan ceph, boolean inMicroCloud, ServiceWarnings services) implements StepPlan {
+public record RemovalPlan(
+        RemovalForecast forecast,
+        StockCommands commands,
+        CephRemovalPlan ceph,
+        boolean inMicroCloud,
+        ServiceWarnings services)
+        implements StepPlan {
 
     /// Plans the removal of a member.
     ///
@@ -51,8 +55,10 @@ public record RemovalPlan(RemovalForecast forecast, StockCommands commands, Ceph
             CephRemovalPlan ceph) {
         var forecast = RemovalForecast.of(image, member, volumes, commands.remote());
         var asked = ceph.about(image, member);
-        var services = new RemovalRemarks(forecast, asked).obstacles().isEmpty()
-                ? ServiceWarnings.ofRemoval(image, member) : ServiceWarnings.NONE;
+        var services =
+                new RemovalRemarks(forecast, asked).obstacles().isEmpty()
+                        ? ServiceWarnings.ofRemoval(image, member)
+                        : ServiceWarnings.NONE;
         return new RemovalPlan(forecast, commands, asked, MicroCloud.manages(image), services);
     }
 
@@ -67,8 +73,7 @@ public record RemovalPlan(RemovalForecast forecast, StockCommands commands, Ceph
     public List<Object> arguments() {
         int count =
                 forecast.answers()
-                        ? forecast
-                                .evacuation()
+                        ? forecast.evacuation()
                                 .map(evacuation -> evacuation.instances().size())
                                 .orElse(forecast.staying().size())
                         : forecast.lost().size();
@@ -107,22 +112,9 @@ public record RemovalPlan(RemovalForecast forecast, StockCommands commands, Ceph
     }
 
     @Override
-    public List<DataIdentity> destroys(ClusterImage image) {
-        return forecast.answers()
-                ? DataIdentity.of(
-                        forecast.evacuation().flatMap(MaintenanceTexts::deleted).orElse(List.of()),
-                        image)
-                : Stream.concat(
-                                DataIdentity.of(forecast.lost(), image).stream(),
-                                forecast.data().volumes().stream()
-                                        .map(move -> DataIdentity.of(move.pool(), move.volume())))
-                        .toList();
-    }
-
-    @Override
     public List<Effect> effects(ClusterImage image) {
         var effects = new ArrayList<>(services.effects());
-effects.addAll(RemovalEffects.of(this, image));
+        effects.addAll(new RemovalEffects(this, image).all());
         effects.addAll(StepPlan.super.effects(image));
         return effects;
     }
@@ -134,7 +126,10 @@ effects.addAll(RemovalEffects.of(this, image));
 
     @Override
     public Optional<Phrase> acknowledgement() {
-        return services.acknowledgement(forecast.answers() ? forecast.evacuation().flatMap(MaintenanceTexts::acknowledgement) : Optional.of(text("acknowledgement")));
+        return services.acknowledgement(
+                forecast.answers()
+                        ? forecast.evacuation().flatMap(MaintenanceTexts::acknowledgement)
+                        : Optional.of(text("acknowledgement")));
     }
 
     @Override
@@ -167,7 +162,8 @@ effects.addAll(RemovalEffects.of(this, image));
         }
         var change = QuorumTexts.change(forecast.votes().before(), forecast.votes().after());
         var database =
-                forecast.votes().successor()
+                forecast.votes()
+                        .successor()
                         .map(name ->
                                 new Remark(
                                         change.tone(),
@@ -187,32 +183,28 @@ effects.addAll(RemovalEffects.of(this, image));
 
     @Override
     public List<Remark> cautions() {
-        return Stream.concat(services.remarks().stream(), ownCautions().stream()).toList();
+        var losses = new RemovalEffects(this, ClusterImage.nothing()).losses();
+        return Stream.concat(services.remarks().stream(), remarks().cautions(losses).stream())
+                .toList();
     }
 
-    /// Returns the cautions without those of the services.
-List<Remark> ownCautions() {
-return remarks().cautions(arguments().toArray());
-}
-
-private RemovalRemarks remarks() {
+    private RemovalRemarks remarks() {
         return new RemovalRemarks(forecast, ceph);
     }
 
     /// Returns a remark on the images stored only on this member; empty if there are none.
     public Optional<Remark> onlyCopies() {
-        return remarks().onlyCopies();
+        return RemovalRemarks.onlyCopies(forecast);
     }
 
     /// Shows one row per evacuated instance in place of the single evacuation step.
     @Override
     public List<PlanSheet.Row> rows(Messages messages) {
         var rows = new ArrayList<PlanSheet.Row>();
-        forecast
-                .evacuation()
-                .ifPresent(evacuation -> rows.addAll(new MaintenanceTexts(messages).rows(evacuation)));
-        forecast
-                .lost()
+        forecast.evacuation()
+                .ifPresent(
+                        evacuation -> rows.addAll(new MaintenanceTexts(messages).rows(evacuation)));
+        forecast.lost()
                 .forEach(instance ->
                         rows.add(
                                 new PlanSheet.Row(
@@ -249,8 +241,7 @@ private RemovalRemarks remarks() {
 
     @Override
     public Map<Object, PlanSheet.State> states(ClusterImage now) {
-        return forecast
-                .evacuation()
+        return forecast.evacuation()
                 .map(evacuation -> MaintenancePlan.of(evacuation, commands).states(now))
                 .orElse(Map.of());
     }
@@ -259,8 +250,7 @@ private RemovalRemarks remarks() {
     public List<Step> steps() {
         var member = forecast.member();
         var steps = new ArrayList<Step>();
-        forecast
-                .evacuation()
+        forecast.evacuation()
                 .ifPresent(evacuation ->
                         steps.add(
                                 new Step(
@@ -272,8 +262,10 @@ private RemovalRemarks remarks() {
                                                 .collect(Collectors.joining("\n")),
                                         new Evacuate(evacuation))));
         if (forecast.answers()) {
-            forecast.data().volumes().forEach(
-                    volume -> volume.target().ifPresent(target -> steps.add(step(volume, target))));
+            forecast.data()
+                    .volumes()
+                    .forEach(volume ->
+                            volume.target().ifPresent(target -> steps.add(step(volume, target))));
         }
         steps.addAll(ceph.steps(!forecast.answers()));
         steps.add(

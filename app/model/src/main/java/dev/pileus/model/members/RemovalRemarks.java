@@ -1,5 +1,6 @@
 package dev.pileus.model.members;
 
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.VolumeMove;
 import dev.pileus.model.forecast.maintenance.RemovalForecast;
@@ -88,16 +89,15 @@ final class RemovalRemarks {
     }
 
     /// Returns the warnings.
-///
-/// @param arguments those of all messages of the plan, which plan files hold
-List<Remark> cautions(Object... arguments) {
+    ///
+    /// @param losses the effects of a removal by force, whose grounds are warnings
+    List<Remark> cautions(List<Effect> losses) {
         var cautions = new ArrayList<>(ceph.cautions());
         if (!removal.data().volumesKnown()) {
             cautions.add(Remark.caution("members.remove.volumes.unknown", removal.member()));
         }
         if (removal.answers()) {
-            removal
-                    .evacuation()
+            removal.evacuation()
                     .map(forecast ->
                             removal.staying().isEmpty()
                                     ? MaintenanceTexts.cautions(forecast)
@@ -111,25 +111,11 @@ List<Remark> cautions(Object... arguments) {
                                 Phrase.of("members.remove.contact", removal.member()),
                                 Phrase.of("members.remove.contact.detail")));
             }
-            onlyCopies().filter(_ -> !removal.isBlocked()).ifPresent(cautions::add);
+            onlyCopies(removal).filter(_ -> !removal.isBlocked()).ifPresent(cautions::add);
         } else {
-            if (!removal.rescuable().isEmpty()) {
-                cautions.add(
-                        new Remark(
-                                Tone.DANGER,
-                                Phrase.of(
-                                        "members.forget.rescuable",
-                                        InstanceTexts.names(removal.rescuable()),
-                                        removal.rescuable().size()),
-                                Phrase.of("members.forget.rescuable.detail", removal.member())));
-            }
-            cautions.add(new Remark(Tone.DANGER, Phrase.of("members.forget.lost", arguments), Phrase.of("members.forget.lost.detail", arguments)));
-            name(
-                            Tone.DANGER,
-                            "members.forget.volumes",
-                            volumes.stream().map(VolumeMove::title).toList())
-                    .ifPresent(cautions::add);
-            onlyCopies().ifPresent(cautions::add);
+            Effect.cautions(losses).stream()
+                    .filter(remark -> !cautions.contains(remark))
+                    .forEach(cautions::add);
 
             if (!removal.data().imagesKnown()) {
                 cautions.add(Remark.caution("members.forget.images.unknown"));
@@ -139,14 +125,15 @@ List<Remark> cautions(Object... arguments) {
     }
 
     /// Returns a remark on the images stored only on this member; empty if there are none.
-    Optional<Remark> onlyCopies() {
+    static Optional<Remark> onlyCopies(RemovalForecast removal) {
         return name(
                 removal.answers() ? Tone.NEUTRAL : Tone.DANGER,
-                removal.answers() ? "members.remove.images" : "members.forget.images", removal.data().images());
+                removal.answers() ? "members.remove.images" : "members.forget.images",
+                removal.data().images());
     }
 
     /// Returns a remark that lists the given names; empty if there are none.
-    private static Optional<Remark> name(Tone tone, String sentence, List<String> things) {
+    static Optional<Remark> name(Tone tone, String sentence, List<String> things) {
         return things.isEmpty()
                 ? Optional.empty()
                 : Optional.of(

@@ -1,7 +1,5 @@
 package dev.pileus.model.members;
 
-import dev.pileus.model.members.maintenance.MaintenanceRunner;
-import dev.pileus.model.text.Remark;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.Effect;
@@ -20,9 +18,10 @@ import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.forecast.VolumeMove;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
-import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
 import dev.pileus.model.members.maintenance.MaintenanceEffects;
+import dev.pileus.model.members.maintenance.MaintenanceRunner;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
 import java.time.Duration;
 import java.util.List;
 
@@ -48,23 +47,23 @@ final class RemovalTasks {
         @Override
         public void run(StepContext context) {
             var readBack = context.readBack();
-            
+
             // The member's status and the votes change again with the removal.
             var expected =
                     readBack.withBaselines(
-                            ExpectedMaintenance.of(forecast, () -> Duration.ZERO, _ -> {})
-                                    .stream()
+                            ExpectedMaintenance.of(forecast, () -> Duration.ZERO, _ -> {}).stream()
                                     .filter(ExpectedInstance.class::isInstance)
                                     .toList());
             var result = new MaintenanceRunner(context, forecast, _ -> {}).run();
             if (!result.isDone()) {
                 var sentences = OutcomeTexts.of(result).stream().map(Remark::sentences).toList();
-throw new FailedException(new Phrase.Joined(" ", sentences));
+                throw new FailedException(new Phrase.Joined(" ", sentences));
             }
             readBack.expect(expected);
             // The instances can still return to the member, which its removal would prevent.
             if (!readBack.confirm().isAsPlanned()) {
-                throw new FailedException(Phrase.of("members.remove.unconfirmed", forecast.member()));
+                throw new FailedException(
+                        Phrase.of("members.remove.unconfirmed", forecast.member()));
             }
             // The read-back only notes a stopped instance that has stayed, and knows no new one.
             var staying =

@@ -1,9 +1,10 @@
 package dev.pileus.model.members;
 
-import dev.pileus.model.forecast.Quorum;
-import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.change.MicroCloud;
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.state.OfflineLeader;
+import dev.pileus.model.forecast.Quorum;
+
 /// Decides whether a new server may take the place of a lost member.
 public final class Replacements {
 

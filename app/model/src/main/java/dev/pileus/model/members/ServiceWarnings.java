@@ -1,21 +1,22 @@
 package dev.pileus.model.members;
 
 import dev.pileus.model.change.Affected;
-import dev.pileus.model.text.Phrase;
-import dev.pileus.model.hosts.services.HostService;
-import java.util.List;
-import dev.pileus.model.hosts.services.HostServices;
-import java.util.Optional;
-import dev.pileus.model.text.Tone;
-import dev.pileus.model.text.Remark;
-import dev.pileus.model.hosts.services.UplinkGateways;
-import java.util.function.Function;
-import dev.pileus.model.change.Outcome;
-import java.util.stream.Stream;
-import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.hosts.services.ServiceAnswer;
-import java.util.Map;
 import dev.pileus.model.change.Effect;
+import dev.pileus.model.change.Outcome;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.hosts.services.HostService;
+import dev.pileus.model.hosts.services.HostServices;
+import dev.pileus.model.hosts.services.ServiceAnswer;
+import dev.pileus.model.hosts.services.UplinkGateways;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
 /// What the services on a member's host say about its evacuation or removal.
 ///
 /// @param remarks shown before the plan runs, and again once it has
@@ -23,7 +24,8 @@ import dev.pileus.model.change.Effect;
 /// @param effects the networks that are cut off
 public record ServiceWarnings(List<Remark> remarks, Optional<Phrase> outage, List<Effect> effects) {
 
-    public static final ServiceWarnings NONE = new ServiceWarnings(List.of(), Optional.empty(), List.of());
+    public static final ServiceWarnings NONE =
+            new ServiceWarnings(List.of(), Optional.empty(), List.of());
 
     static ServiceWarnings ofEvacuation(ClusterImage image, String member) {
         var answers = HostServices.forReboot(image, List.of(member));
@@ -31,7 +33,11 @@ public record ServiceWarnings(List<Remark> remarks, Optional<Phrase> outage, Lis
         return of(
                 cutOff(Effect.Kind.DOWN_UNTIL_RESTORE, image, member),
                 answers,
-                answer -> new Remark(answer.tone(), Phrase.of("services.plan.keepOn", member), answer.ground()));
+                answer ->
+                        new Remark(
+                                answer.tone(),
+                                Phrase.of("services.plan.keepOn", member),
+                                answer.ground()));
     }
 
     /// A service's yes is about a reboot, so a removal also warns of those that have said yes.
@@ -45,7 +51,11 @@ public record ServiceWarnings(List<Remark> remarks, Optional<Phrase> outage, Lis
         return of(
                 cutOff(Effect.Kind.DOWN, image, member),
                 answers,
-                answer -> new Remark(answer.isNo() ? Tone.DANGER : Tone.CAUTION, answer.ground(), Phrase.of("services.plan.stays", member)));
+                answer ->
+                        new Remark(
+                                answer.isNo() ? Tone.DANGER : Tone.CAUTION,
+                                answer.ground(),
+                                Phrase.of("services.plan.stays", member)));
     }
 
     private static List<Effect> cutOff(Effect.Kind kind, ClusterImage image, String member) {
@@ -55,14 +65,19 @@ public record ServiceWarnings(List<Remark> remarks, Optional<Phrase> outage, Lis
                 .toList();
     }
 
-    private static ServiceWarnings of(List<Effect> cutOff, Map<HostService, ServiceAnswer> answers, Function<ServiceAnswer, Remark> warning) {
+    private static ServiceWarnings of(
+            List<Effect> cutOff,
+            Map<HostService, ServiceAnswer> answers,
+            Function<ServiceAnswer, Remark> warning) {
         // The plans themselves speak of the Ceph that Pileus has set up.
         answers.remove(HostServices.MANAGED_CEPH);
         if (answers.isEmpty()) {
             return NONE;
         }
         var gateways = Optional.ofNullable(answers.remove(HostServices.OVN_GATEWAYS));
-        var grounds = gateways.map(answer -> new Remark(answer.tone(), answer.ground())).stream().toList();
+        var grounds =
+                gateways.map(answer -> new Remark(answer.tone(), answer.ground())).stream()
+                        .toList();
         return new ServiceWarnings(
                 Stream.concat(grounds.stream(), answers.values().stream().map(warning)).toList(),
                 gateways.filter(ServiceAnswer::isNo).map(_ -> Phrase.of("services.plan.outage")),

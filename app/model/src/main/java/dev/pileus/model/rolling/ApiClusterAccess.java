@@ -283,7 +283,8 @@ final class ApiClusterAccess implements ClusterAccess {
     public Future<Outcome> start(MaintenancePlan plan, boolean production) {
         // The run has already compared the plan's cautions with the accepted ones.
         var consent = consent(Consent.to(plan), production);
-        return inBackground(plan.forecast().member(), () -> runner.run(plan, consent, Progress.NONE));
+        return inBackground(
+                plan.forecast().member(), () -> runner.run(plan, consent, Progress.NONE));
     }
 
     @Override

@@ -73,7 +73,8 @@ final class CapacityRules {
 
     void restore(String member) {
         var forecast = restoreForecast(image, member);
-        problems(forecast, image).forEach(problem -> gates.add(Gate.open(Gate.Kind.CAPACITY, problem)));
+        problems(forecast, image)
+                .forEach(problem -> gates.add(Gate.open(Gate.Kind.CAPACITY, problem)));
         warnings(forecast, List.of()).forEach(this::warn);
     }
 

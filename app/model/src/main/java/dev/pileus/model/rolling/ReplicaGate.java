@@ -50,7 +50,7 @@ final class ReplicaGate implements AutoCloseable {
     /// @param gates the step's other preconditions, just read and all passed
     /// @param turn the members that are about to go down
     boolean passes(Gates gates, Step step, MaintenanceForecast forecast, List<String> turn) {
-        
+
         var away = new HashSet<>(turn);
         away.addAll(TurnOrder.unproven(context.run().members()));
         away.remove(forecast.member());
@@ -68,7 +68,11 @@ final class ReplicaGate implements AutoCloseable {
                 var stopping = Names.of(stops.stopping().stream().map(InstanceKey::title).toList());
                 var text =
                         Phrase.of(
-                                "replicas.last", service, Names.of(step), forecast.member(), stopping);
+                                "replicas.last",
+                                service,
+                                Names.of(step),
+                                forecast.member(),
+                                stopping);
                 gates.add(Gate.open(Gate.Kind.INSTANCES_BACK, text), Set.of(key));
             }
         }

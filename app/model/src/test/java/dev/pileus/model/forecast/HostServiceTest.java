@@ -9,7 +9,6 @@ import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.model.forecast.maintenance.MemberVerdict.Answer;
 import dev.pileus.model.forecast.status.FailureTexts;
-import dev.pileus.model.forecast.status.RebootWords;
 import dev.pileus.model.forecast.status.VerdictRow;
 import dev.pileus.model.forecast.status.WhatIf;
 import dev.pileus.model.hosts.services.HostStatements;
@@ -133,7 +132,8 @@ class HostServiceTest {
     void noMemberIsSafeDuringARollingMaintenance() {
         scene.profile(RunMarker.PROFILE);
         assertThat(verdict().answer()).isEqualTo(Answer.WAIT);
-        assertThat(VerdictRow.of(verdict()).getFirst().title()).isEqualTo(Phrase.of("services.title.run"));
-assertThat(rows()).contains("The run may take down another member at any time.");
+        assertThat(VerdictRow.of(verdict()).getFirst().title())
+                .isEqualTo(Phrase.of("services.title.run"));
+        assertThat(rows()).contains("The run may take down another member at any time.");
     }
 }

@@ -31,7 +31,8 @@ class MachineEvacuationTest {
     @ParameterizedTest
     @CsvSource({"live-after, false", "late-before, true"})
     void warnsOfARefusedReturn(String recording, boolean refused) {
-        var plan = RestoreForecast.of(RecordedMachines.image(recording), "m1", RestoreMode.EVERYTHING);
+        var plan =
+                RestoreForecast.of(RecordedMachines.image(recording), "m1", RestoreMode.EVERYTHING);
 
         assertThat(plan.returning()).hasSize(1);
         assertThat(plan.cautions().stream().anyMatch(Caution.Refused.class::isInstance))

@@ -2,7 +2,6 @@ package dev.pileus.model.forecast;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
 import dev.pileus.api.Instance;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
@@ -11,8 +10,9 @@ import dev.pileus.model.cluster.ties.BridgeForwards.Bridge;
 import dev.pileus.model.cluster.ties.BridgeForwards.Forward;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.JointEvacuation;
-import dev.pileus.model.forecast.maintenance.RestoreForecast;
+import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
 import dev.pileus.model.forecast.maintenance.MemberVerdict;
+import dev.pileus.model.forecast.maintenance.RestoreForecast;
 import dev.pileus.model.forecast.start.Outages;
 import dev.pileus.model.forecast.start.StartRisk;
 import dev.pileus.model.instances.move.InstanceMove;
@@ -305,10 +305,7 @@ class OutageForecastTest {
     }
 
     private static List<String> describe(MaintenanceForecast plan) {
-        return describe(
-                Stream.concat(
-                        plan.failures().stream(),
-                        plan.outages().stream()));
+        return describe(Stream.concat(plan.failures().stream(), plan.outages().stream()));
     }
 
     private static List<String> describe(Stream<StartRisk> risks) {

@@ -2,7 +2,6 @@ package dev.pileus.model.forecast;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Map;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Reachability;
 import dev.pileus.model.cluster.Trouble;
@@ -12,6 +11,7 @@ import dev.pileus.model.forecast.Quorum.State;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.RemovalForecast;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

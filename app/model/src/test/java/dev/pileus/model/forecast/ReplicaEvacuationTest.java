@@ -2,19 +2,18 @@ package dev.pileus.model.forecast;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.api.Product;
-import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
-import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.api.Instance;
+import dev.pileus.api.Product;
 import dev.pileus.api.StatusCode;
 import dev.pileus.model.cluster.state.ApartRules;
 import dev.pileus.model.forecast.Quorum.MemberCount;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
-import dev.pileus.model.forecast.maintenance.RestoreForecast;
+import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
 import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.model.forecast.maintenance.MemberVerdict.Answer;
+import dev.pileus.model.forecast.maintenance.RestoreForecast;
 import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
-import dev.pileus.model.forecast.status.CautionTexts;
+import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.members.maintenance.VerdictBriefings;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
@@ -61,7 +60,8 @@ class ReplicaEvacuationTest {
                 .add(replica("db2", "m1").vm().with("migration.stateful", "true"));
 
         assertThat(cautions(plan())).doesNotContain("interrupted");
-        assertThat(MemberVerdict.of(scene.image(), "m1").risks()).noneMatch(risk -> risk.hazard().textKey().startsWith("replicas."));
+        assertThat(MemberVerdict.of(scene.image(), "m1").risks())
+                .noneMatch(risk -> risk.hazard().textKey().startsWith("replicas."));
     }
 
     @Test

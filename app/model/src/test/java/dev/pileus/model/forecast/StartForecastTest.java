@@ -14,8 +14,8 @@ import dev.pileus.model.cluster.state.MeasuredUsage;
 import dev.pileus.model.cluster.state.StoredBackups;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.JointEvacuation;
-import dev.pileus.model.forecast.maintenance.RestoreForecast;
 import dev.pileus.model.forecast.maintenance.MemberVerdict;
+import dev.pileus.model.forecast.maintenance.RestoreForecast;
 import dev.pileus.model.forecast.start.ArrivalMode;
 import dev.pileus.model.forecast.start.StartForecast;
 import dev.pileus.model.forecast.start.StartRisk;
@@ -44,7 +44,7 @@ class StartForecastTest {
         IntStream.range(0, 20).forEach(i -> scene.add(guest("c" + i)));
 
         assertThat(evacuation(scene.image()).cautions()).isEmpty();
-assertThat(evacuation(scene.image()).risks()).isEmpty();
+        assertThat(evacuation(scene.image()).risks()).isEmpty();
     }
 
     @Test
@@ -120,7 +120,7 @@ assertThat(evacuation(scene.image()).risks()).isEmpty();
                         Phrase.of("plan.start.volume", "p/v"));
 
         assertThat(evacuation(image).cautions()).isEmpty();
-assertThat(evacuation(image).risks()).extracting(StartRisk::remark).containsExactly(danger);
+        assertThat(evacuation(image).risks()).extracting(StartRisk::remark).containsExactly(danger);
         assertThat(impacts(image)).containsExactly(UserImpact.STOPPED_BY_FAILURE);
         assertThat(
                         new MemberRequest.Evacuate("m1", EvacuationMode.AUTOMATIC)
@@ -250,7 +250,8 @@ assertThat(evacuation(image).risks()).extracting(StartRisk::remark).containsExac
                 .isEqualTo(MemberVerdict.Answer.AFTER_EVACUATION);
         var image = scene.uses("m2", 126, 1).image();
         assertThat(verdict(scene)).isEqualTo(MemberVerdict.Answer.UNKNOWN);
-        assertThat(MemberVerdict.of(image, "m1").risks()).contains(evacuation(image).risks().getFirst());
+        assertThat(MemberVerdict.of(image, "m1").risks())
+                .contains(evacuation(image).risks().getFirst());
     }
 
     @Test
@@ -350,10 +351,7 @@ assertThat(evacuation(image).risks()).extracting(StartRisk::remark).containsExac
         assertThat(describe(plan.failures()))
                 .containsExactly("CERTAIN setting [m1]", "CERTAIN backups [m1]");
         assertThat(plan.returning().getFirst().meanwhile()).isEqualTo(UserImpact.LEFT_RUNNING);
-        assertThat(
-                        RestoreForecast.of(image, "m1", RestoreMode.SKIP)
-                                .failures())
-                .isEmpty();
+        assertThat(RestoreForecast.of(image, "m1", RestoreMode.SKIP).failures()).isEmpty();
     }
 
     private static Scene cluster(Software software) {

@@ -2,23 +2,23 @@ package dev.pileus.model.forecast;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Optional;
-import java.util.Map;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Reachability;
 import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
-import dev.pileus.model.forecast.maintenance.RemovalForecast;
+import dev.pileus.model.forecast.maintenance.Ground;
 import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.model.forecast.maintenance.MemberVerdict.Answer;
-import dev.pileus.model.forecast.maintenance.Ground;
+import dev.pileus.model.forecast.maintenance.RemovalForecast;
 import dev.pileus.model.forecast.status.FailureTexts;
 import dev.pileus.model.forecast.status.QuorumTexts;
 import dev.pileus.model.forecast.status.RebootWords;
 import dev.pileus.model.text.Tone;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -190,7 +190,13 @@ class VerdictPropertiesTest {
             assertThat(verdict.answer() == Answer.NOW).as("m%d: %s", i, verdict).isEqualTo(proven);
             assertThat(RebootWords.tone(verdict.answer()) == Tone.OK).isEqualTo(proven);
             if (verdict.answer() == Answer.UNKNOWN) {
-                assertThat(List.of(verdict.database(), verdict.instances())).filteredOn(aspect -> aspect.answer() == Answer.UNKNOWN).isNotEmpty().allSatisfy(aspect -> assertThat(aspect.grounds()).singleElement().isInstanceOf(Ground.Uncertain.class));
+                assertThat(List.of(verdict.database(), verdict.instances()))
+                        .filteredOn(aspect -> aspect.answer() == Answer.UNKNOWN)
+                        .isNotEmpty()
+                        .allSatisfy(aspect ->
+                                assertThat(aspect.grounds())
+                                        .singleElement()
+                                        .isInstanceOf(Ground.Uncertain.class));
             }
         }
     }
@@ -226,7 +232,12 @@ class VerdictPropertiesTest {
         var image = world.image();
         boolean offline = image.leader().orElseThrow().condition() == MemberStatus.OFFLINE;
 
-        assertThat(offline && RemovalForecast.of(image, "m0", Optional.of(Map.of()), "").obstacles().isEmpty()).isFalse();
+        assertThat(
+                        offline
+                                && RemovalForecast.of(image, "m0", Optional.of(Map.of()), "")
+                                        .obstacles()
+                                        .isEmpty())
+                .isFalse();
     }
 
     @Property(seed = SEED, tries = TRIES)
@@ -235,7 +246,9 @@ class VerdictPropertiesTest {
         var voters = image.members().stream().filter(one -> one.member().isVoter()).toList();
         for (var voter : voters) {
             if (voters.size() > 1
-                    && RemovalForecast.of(image, voter.name(), Optional.of(Map.of()), "").obstacles().isEmpty()) {
+                    && RemovalForecast.of(image, voter.name(), Optional.of(Map.of()), "")
+                            .obstacles()
+                            .isEmpty()) {
                 long others =
                         voters.stream().filter(one -> !one.equals(voter) && one.answers()).count();
                 assertThat(others * 2).isGreaterThan(voters.size() - 1);

@@ -2,7 +2,6 @@ package dev.pileus.model.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.forecast.Verdicts;
 import dev.pileus.api.Json;
 import dev.pileus.api.MemberUpdate;
 import dev.pileus.client.ServerClient;
@@ -20,9 +19,9 @@ import dev.pileus.model.forecast.FailureImpact;
 import dev.pileus.model.forecast.FakeCeph;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
+import dev.pileus.model.forecast.Verdicts;
 import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.model.forecast.status.FailureTexts;
-import dev.pileus.model.forecast.status.RebootWords;
 import dev.pileus.model.members.maintenance.Script;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;

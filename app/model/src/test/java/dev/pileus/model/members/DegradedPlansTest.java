@@ -3,15 +3,13 @@ package dev.pileus.model.members;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import dev.pileus.model.forecast.Verdicts;
-import dev.pileus.model.members.maintenance.VerdictBriefings;
-import java.util.Optional;
-import java.util.Map;
-import dev.pileus.model.change.Briefing;
 import dev.pileus.api.MemberRole;
 import dev.pileus.api.Product;
 import dev.pileus.api.StatusCode;
+import dev.pileus.model.change.Briefing;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.expected.InstanceResult;
+import dev.pileus.model.change.expected.InstanceResult.Verdict;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Reachability;
 import dev.pileus.model.cluster.Trouble;
@@ -23,17 +21,16 @@ import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.forecast.StockCommands;
+import dev.pileus.model.forecast.Verdicts;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
+import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.model.forecast.maintenance.RemovalForecast;
 import dev.pileus.model.forecast.maintenance.RestoreForecast;
-import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.model.forecast.status.FailureTexts;
-import dev.pileus.model.forecast.status.RebootWords;
 import dev.pileus.model.instances.move.InstanceMove;
 import dev.pileus.model.members.maintenance.MaintenanceResult;
 import dev.pileus.model.members.maintenance.MaintenanceResult.Ending;
-import dev.pileus.model.change.expected.InstanceResult;
-import dev.pileus.model.change.expected.InstanceResult.Verdict;
+import dev.pileus.model.members.maintenance.VerdictBriefings;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Remark;
@@ -42,6 +39,8 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -80,7 +79,8 @@ class DegradedPlansTest {
 
     private static RemovalPlan removal(Scene scene, String member) {
         var forecast = RemovalForecast.of(scene.image(), member, Optional.of(Map.of()), "");
-return new RemovalPlan(forecast, COMMANDS, new CephRemovalPlan.None(), false, ServiceWarnings.NONE);
+        return new RemovalPlan(
+                forecast, COMMANDS, new CephRemovalPlan.None(), false, ServiceWarnings.NONE);
     }
 
     private static InstanceMove move(Scene scene) {
@@ -253,9 +253,10 @@ return new RemovalPlan(forecast, COMMANDS, new CephRemovalPlan.None(), false, Se
     @Test
     void namesWhatTheEvacuationBeforeARebootDeletes() {
         var image = three().add(Guest.running("tmp").passing().on("m2")).image();
-var briefing = VerdictBriefings.of(MemberVerdict.of(image, "m2"), image, ENGLISH);
+        var briefing = VerdictBriefings.of(MemberVerdict.of(image, "m2"), image, ENGLISH);
 
-assertThat(text(briefing.lines().stream().map(Briefing.Line::remark).toList())).contains("tmp will be deleted");
+        assertThat(text(briefing.lines().stream().map(Briefing.Line::remark).toList()))
+                .contains("tmp will be deleted");
     }
 
     @Test
@@ -309,7 +310,8 @@ assertThat(text(briefing.lines().stream().map(Briefing.Line::remark).toList())).
         var found = new InstanceResult(new InstanceKey("default", "web"), verdict, "m3", true);
 
         var headline =
-                OutcomeTexts.headline(new MaintenanceResult(plan, new Ending.Done(), List.of(found)));
+                OutcomeTexts.headline(
+                        new MaintenanceResult(plan, new Ending.Done(), List.of(found)));
 
         assertThat(headline.tone()).isEqualTo(tone);
         assertThat(ENGLISH.text(headline.sentences())).contains(words);
@@ -366,7 +368,9 @@ assertThat(text(briefing.lines().stream().map(Briefing.Line::remark).toList())).
     @Test
     void aRestoreIntoAnotherFailureDomainSaysSo() {
         var inPlace = restore(three().status("Evacuated", "m3"), "m3");
-        var moved = new MaintenancePlan(inPlace.forecast(), COMMANDS, "rack-z", false, ServiceWarnings.NONE);
+        var moved =
+                new MaintenancePlan(
+                        inPlace.forecast(), COMMANDS, "rack-z", false, ServiceWarnings.NONE);
         var caution = Remark.caution("plan.caution.domain", "m3", "rack-z");
 
         assertThat(inPlace.cautions()).isEmpty();

@@ -2,14 +2,14 @@ package dev.pileus.model.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.members.maintenance.MaintenanceRunner;
-import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.cluster.state.ApartRules;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
+import dev.pileus.model.members.maintenance.MaintenanceRunner;
 import dev.pileus.model.members.maintenance.Script;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
@@ -28,14 +28,16 @@ class MaintenanceRunnerTest {
                 var client = server.client()) {
             server.answers("/1.0/instances/db1", "{\"status_code\":102,\"location\":\"m2\"}");
 
-            var result = new MaintenanceRunner(
-                            StepContext.detached(client),
-                            EvacuationForecast.of(
-                                    image, "m1", EvacuationMode.AUTOMATIC),
-                            _ -> {}).run();
+            var result =
+                    new MaintenanceRunner(
+                                    StepContext.detached(client),
+                                    EvacuationForecast.of(image, "m1", EvacuationMode.AUTOMATIC),
+                                    _ -> {})
+                            .run();
 
             var japanese = new Messages(Language.JAPANESE, Clock.systemUTC());
-            assertThat(japanese.text(OutcomeTexts.headline(result).detail())).startsWith("移動後の db1 の準備");
+            assertThat(japanese.text(OutcomeTexts.headline(result).detail()))
+                    .startsWith("移動後の db1 の準備");
         }
     }
 }

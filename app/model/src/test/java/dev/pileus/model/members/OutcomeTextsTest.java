@@ -3,7 +3,8 @@ package dev.pileus.model.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.change.PlanSheet;
-import dev.pileus.model.change.expected.InstanceGoal;
+import dev.pileus.model.change.expected.InstanceResult;
+import dev.pileus.model.change.expected.InstanceResult.Verdict;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Scene;
@@ -11,8 +12,6 @@ import dev.pileus.model.forecast.Software;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.members.maintenance.MaintenanceResult;
-import dev.pileus.model.change.expected.InstanceResult;
-import dev.pileus.model.change.expected.InstanceResult.Verdict;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -21,7 +20,6 @@ import dev.pileus.model.text.Tone;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class OutcomeTextsTest {
@@ -70,10 +68,7 @@ class OutcomeTextsTest {
                 evacuation(Scene.of(Software.INCUS_NEWEST, "m1", "m2").running("m1", "db"), false);
         var died = stopped("db", Verdict.LEFT_STOPPED, "m2");
 
-        var outcome =
-                plan.outcome(
-                        completed(plan).with(Map.of(died.instance(), died)),
-                        false);
+        var outcome = plan.outcome(completed(plan).with(Map.of(died.instance(), died)), false);
 
         assertThat(outcome.states().values())
                 .extracting(PlanSheet.State::tone)
@@ -85,11 +80,16 @@ class OutcomeTextsTest {
         var image = scene.image();
         var forecast = EvacuationForecast.of(image, "m1", EvacuationMode.AUTOMATIC);
         return new MaintenancePlan(
-                forecast, new StockCommands(image.server().product(), ""), "", ceph, ServiceWarnings.NONE);
+                forecast,
+                new StockCommands(image.server().product(), ""),
+                "",
+                ceph,
+                ServiceWarnings.NONE);
     }
 
     private static MaintenanceResult completed(MaintenancePlan plan) {
-        return new MaintenanceResult(plan.forecast(), new MaintenanceResult.Ending.Done(), List.of());
+        return new MaintenanceResult(
+                plan.forecast(), new MaintenanceResult.Ending.Done(), List.of());
     }
 
     private static InstanceResult stopped(String name, Verdict verdict, String member) {

@@ -156,7 +156,12 @@ class ReadBackIT {
                         plan.counts(),
                         plan.quorum(),
                         List.of(),
-                        plan.steps(), plan.obstacles(), List.of(), List.of(), List.of(), List.of()),
+                        plan.steps(),
+                        plan.obstacles(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of()),
                 commands(console));
     }
 

@@ -43,7 +43,8 @@ class RemovalConditionsTest {
                 image,
                 "m3",
                 Optional.of(Map.of("p", List.of(volumes))),
-                new StockCommands(Product.INCUS, ""), new CephRemovalPlan.None());
+                new StockCommands(Product.INCUS, ""),
+                new CephRemovalPlan.None());
     }
 
     private static List<String> obstacles(ClusterImage image, StorageVolume... volumes) {
@@ -80,7 +81,13 @@ class RemovalConditionsTest {
                 .singleElement()
                 .asString()
                 .contains("Repair the pool p");
-        assertThat(plan(withoutPoolOn("m1"), volume("default")).forecast().data().volumes().getFirst().target())
+        assertThat(
+                        plan(withoutPoolOn("m1"), volume("default"))
+                                .forecast()
+                                .data()
+                                .volumes()
+                                .getFirst()
+                                .target())
                 .contains("m2");
     }
 

@@ -13,8 +13,8 @@ import dev.pileus.model.forecast.maintenance.RestoreForecast;
 import dev.pileus.model.health.checks.HealthChecks;
 import dev.pileus.model.hosts.HostAccess;
 import dev.pileus.model.members.maintenance.LeaderHeartbeat;
-import dev.pileus.model.members.maintenance.MaintenanceRun;
 import dev.pileus.model.members.maintenance.MaintenanceResult;
+import dev.pileus.model.members.maintenance.MaintenanceRun;
 import dev.pileus.model.rolling.RollingRequest.Job;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;
@@ -104,7 +104,8 @@ class ConnectedRebootIT {
                             RestoreMode.EVERYTHING);
 
             var blocked = blockVolumes(cluster, "web", "idle");
-            assertThat(restore(server, plan).ending()).isInstanceOf(MaintenanceResult.Ending.Failed.class);
+            assertThat(restore(server, plan).ending())
+                    .isInstanceOf(MaintenanceResult.Ending.Failed.class);
             assertThat(instances(cluster)).isEqualTo(away).contains("web,RUNNING", "idle,STOPPED");
             for (var path : blocked) {
                 Files.deleteIfExists(path);
@@ -113,7 +114,8 @@ class ConnectedRebootIT {
             cluster.stopDaemon("m1");
             awaitStaleHeartbeat(cluster);
             cluster.startDaemon("m1");
-            assertThat(restore(server, plan).ending()).isEqualTo(new MaintenanceResult.Ending.Done());
+            assertThat(restore(server, plan).ending())
+                    .isEqualTo(new MaintenanceResult.Ending.Done());
             assertThat(instances(cluster)).isEqualTo("idle,STOPPED,m1\nweb,RUNNING,m1");
         }
     }

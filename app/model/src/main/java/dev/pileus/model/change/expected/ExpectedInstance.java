@@ -1,10 +1,9 @@
 package dev.pileus.model.change.expected;
 
-import dev.pileus.model.change.expected.InstanceResult.Verdict;
-import java.util.function.Consumer;
 import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
 import dev.pileus.model.change.expected.InstanceGoal.Power;
+import dev.pileus.model.change.expected.InstanceResult.Verdict;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.change.readback.Reading;
 import dev.pileus.model.change.readback.ResultFinding;
@@ -15,7 +14,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -183,7 +182,7 @@ public final class ExpectedInstance implements Postcondition {
         terms.judged().accept(result);
         return switch (result.verdict()) {
             case GONE -> throw new IllegalStateException("Found, yet gone: " + title());
-case AS_PLANNED -> ResultFinding.holds();
+            case AS_PLANNED -> ResultFinding.holds();
             case LEFT_STOPPED -> leftStopped(goal.key());
             case STILL_RUNS -> ResultFinding.noted(Phrase.of("readback.stillRuns", title(), at));
             case ELSEWHERE, NOT_MOVED -> {

@@ -1,6 +1,5 @@
 package dev.pileus.model.change.expected;
 
-import java.util.function.Consumer;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.change.readback.Postcondition;
@@ -14,8 +13,7 @@ import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// Expects that a member is evacuated or restored, and that no instance which the plan did not know
@@ -31,7 +29,7 @@ public record ExpectedMaintenance(MaintenanceForecast forecast) implements Postc
             MaintenanceForecast forecast,
             Supplier<Duration> took,
             Consumer<InstanceResult> judged) {
-        
+
         var goals = InstanceGoal.of(forecast);
         var terms =
                 new ExpectedInstance.Terms(
@@ -79,7 +77,10 @@ public record ExpectedMaintenance(MaintenanceForecast forecast) implements Postc
                 ExpectedVotes.members(now).stream()
                         .filter(one -> one.serverName().equals(name))
                         .findFirst();
-        var wanted = forecast instanceof EvacuationForecast ? MemberStatus.EVACUATED : MemberStatus.ONLINE;
+        var wanted =
+                forecast instanceof EvacuationForecast
+                        ? MemberStatus.EVACUATED
+                        : MemberStatus.ONLINE;
         if (member.filter(one -> one.condition() == wanted).isEmpty()) {
             var status = member.map(ClusterMember::status).orElse("-");
             return ResultFinding.differs(

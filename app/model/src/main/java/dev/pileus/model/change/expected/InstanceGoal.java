@@ -1,7 +1,7 @@
 package dev.pileus.model.change.expected;
 
-import dev.pileus.model.change.expected.InstanceResult.Verdict;
 import dev.pileus.api.Instance;
+import dev.pileus.model.change.expected.InstanceResult.Verdict;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.Destination;
 import dev.pileus.model.forecast.InstanceForecast;
@@ -43,11 +43,10 @@ public record InstanceGoal(
         }
     }
 
-    
-
     /// Returns the instances that run on a plan's member without a goal, e.g. because they were
     /// created after the plan was made.
-    public static List<InstanceKey> unplanned(MaintenanceForecast forecast, Collection<Instance> instances) {
+    public static List<InstanceKey> unplanned(
+            MaintenanceForecast forecast, Collection<Instance> instances) {
         var known = predicted(forecast).stream().map(InstanceGoal::key).collect(Collectors.toSet());
         return instances.stream()
                 .filter(one -> one.location().equals(forecast.member()) && one.isUp())
@@ -63,7 +62,8 @@ public record InstanceGoal(
     /// @param evacuated whether the instance's member is evacuated, so that a restore starts an
     ///   instance that was planned to stop
     public InstanceResult compare(Instance instance, boolean completed, boolean evacuated) {
-        return new InstanceResult(key, verdict(instance, completed, evacuated), instance.location(), instance.isUp());
+        return new InstanceResult(
+                key, verdict(instance, completed, evacuated), instance.location(), instance.isUp());
     }
 
     private Verdict verdict(Instance instance, boolean completed, boolean evacuated) {
@@ -87,7 +87,7 @@ public record InstanceGoal(
     /// restore, in the order in which the server handles them. Omits instances that the plan
     /// deletes.
     public static List<InstanceGoal> of(MaintenanceForecast forecast) {
-        
+
         var atRisk =
                 forecast.failures().stream()
                         .flatMap(risk -> risk.instances().stream())

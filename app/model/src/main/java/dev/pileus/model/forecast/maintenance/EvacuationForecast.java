@@ -1,12 +1,9 @@
 package dev.pileus.model.forecast.maintenance;
 
-import dev.pileus.model.cluster.state.StoredBackups;
-import dev.pileus.model.forecast.start.Hazard;
-import dev.pileus.model.cluster.state.ShutdownLimit;
-import dev.pileus.model.forecast.start.StartRisk;
-import java.util.ArrayList;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.state.ShutdownLimit;
+import dev.pileus.model.cluster.state.StoredBackups;
 import dev.pileus.model.forecast.Caution;
 import dev.pileus.model.forecast.Destination.Obstacle;
 import dev.pileus.model.forecast.EvacuationMode;
@@ -16,6 +13,9 @@ import dev.pileus.model.forecast.Quorum.MemberCount;
 import dev.pileus.model.forecast.Quorum.QuorumForecast;
 import dev.pileus.model.forecast.ServerRules;
 import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
+import dev.pileus.model.forecast.start.Hazard;
+import dev.pileus.model.forecast.start.StartRisk;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,13 +35,22 @@ public record EvacuationForecast(
         QuorumForecast quorum,
         List<Caution> cautions,
         List<PlanStep> steps,
-        List<Obstacle> obstacles, List<StartRisk> risks, List<ReplicaMove> moves, List<ShutdownLimit> shutdowns, List<StartRisk> sharing) implements MaintenanceForecast {
+        List<Obstacle> obstacles,
+        List<StartRisk> risks,
+        List<ReplicaMove> moves,
+        List<ShutdownLimit> shutdowns,
+        List<StartRisk> sharing)
+        implements MaintenanceForecast {
     public EvacuationForecast {
         instances = List.copyOf(instances);
         counts = List.copyOf(counts);
         cautions = List.copyOf(cautions);
         steps = List.copyOf(steps);
-        obstacles = List.copyOf(obstacles); risks = List.copyOf(risks); moves = List.copyOf(moves); shutdowns = List.copyOf(shutdowns); sharing = List.copyOf(sharing);
+        obstacles = List.copyOf(obstacles);
+        risks = List.copyOf(risks);
+        moves = List.copyOf(moves);
+        shutdowns = List.copyOf(shutdowns);
+        sharing = List.copyOf(sharing);
     }
 
     /// Computes a forecast whose stock client commands name no remote.
@@ -55,15 +64,17 @@ public record EvacuationForecast(
     public static EvacuationForecast of(
             ClusterImage image, String member, EvacuationMode mode, String remote) {
         var rules = ServerRules.of(image.server());
-var scriptlet = ScriptletSetup.saved(image);
-return new EvacuationForecaster(image, member, mode, remote, rules, scriptlet).forecast();
+        var scriptlet = ScriptletSetup.saved(image);
+        return new EvacuationForecaster(image, member, mode, remote, rules, scriptlet).forecast();
     }
 
     /// Computes what the server does in the automatic mode if the cluster had another scriptlet.
     public static EvacuationForecast under(
             ClusterImage image, String member, ScriptletSetup scriptlet) {
         var rules = ServerRules.of(image.server());
-        return new EvacuationForecaster(image, member, EvacuationMode.AUTOMATIC, "", rules, scriptlet).byServer();
+        return new EvacuationForecaster(
+                        image, member, EvacuationMode.AUTOMATIC, "", rules, scriptlet)
+                .byServer();
     }
 
     /// Returns how many instances each member receives, e.g. for badges while dragging. Omits
@@ -89,7 +100,10 @@ return new EvacuationForecaster(image, member, mode, remote, rules, scriptlet).f
     public List<StartRisk> failuresWithReturn(ClusterImage image) {
         var failures = new ArrayList<>(failures());
         var backups = StoredBackups.of(image);
-        var pinned = instances.stream().filter(InstanceForecast::leaves).map(InstanceForecast::key)
+        var pinned =
+                instances.stream()
+                        .filter(InstanceForecast::leaves)
+                        .map(InstanceForecast::key)
                         .filter(key -> image.instance(key).filter(backups::pin).isPresent())
                         .toList();
         if (!pinned.isEmpty()) {

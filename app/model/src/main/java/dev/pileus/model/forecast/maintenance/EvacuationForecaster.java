@@ -1,6 +1,5 @@
 package dev.pileus.model.forecast.maintenance;
 
-import dev.pileus.model.forecast.start.StartRisk;
 import dev.pileus.api.Instance;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
@@ -19,6 +18,7 @@ import dev.pileus.model.forecast.UserImpact;
 import dev.pileus.model.forecast.maintenance.LeftoverInstances.Origins;
 import dev.pileus.model.forecast.scriptlet.ScriptletSession;
 import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
+import dev.pileus.model.forecast.start.StartRisk;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,9 +45,12 @@ record EvacuationForecaster(
     EvacuationForecast forecast() {
         var byServer = simulatedByServer();
         boolean hasReplicas =
-                Stream.concat(image.instancesOn(member).stream(), Origins.away(image, member).stream())
+                Stream.concat(
+                                image.instancesOn(member).stream(),
+                                Origins.away(image, member).stream())
                         .anyMatch(ReplicaStops::mayHaveRule);
-        var moves = hasReplicas && !scriptlet.isSet()
+        var moves =
+                hasReplicas && !scriptlet.isSet()
                         ? new ReplicaPlacement(image, member, rules).moves(byServer)
                         : List.<ReplicaMove>of();
         return forecast(moves.isEmpty() ? byServer : simulated(moves), moves, hasReplicas);
@@ -129,7 +132,10 @@ record EvacuationForecaster(
         var leaving =
                 Math.toIntExact(
                         forecasts.stream()
-                                .filter(forecast -> forecast.leaves() || forecast.destination() instanceof Destination.Deleted)
+                                .filter(forecast ->
+                                        forecast.leaves()
+                                                || forecast.destination()
+                                                        instanceof Destination.Deleted)
                                 .count());
         return image.members().stream()
                 .map(one -> {
@@ -142,8 +148,6 @@ record EvacuationForecaster(
                 })
                 .toList();
     }
-
-    
 
     Map<InstanceKey, Instance> instances() {
         return image.instancesOn(member).stream()

@@ -1,9 +1,10 @@
 package dev.pileus.model.forecast.maintenance;
 
-import java.util.List;
-import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.Destination.Obstacle;
+import dev.pileus.model.forecast.Doubt;
+import java.util.List;
+
 /// A reason against a reboot, or a side effect of it.
 public sealed interface Ground {
     record RunningInstances(int count) implements Ground {}
@@ -52,4 +53,3 @@ public sealed interface Ground {
     /// The cluster has no other member, so it is unavailable during the reboot.
     record OnlyMember() implements Ground {}
 }
-

@@ -28,8 +28,7 @@ public final class JointEvacuation {
                         .filter(name -> !leaving.contains(name))
                         .toList();
         for (var member : leaving) {
-            for (var one :
-                    EvacuationForecast.of(image, member, mode).instances()) {
+            for (var one : EvacuationForecast.of(image, member, mode).instances()) {
                 var instance = image.instance(one.key()).orElseThrow();
                 var predicted = one.destination().targets();
                 boolean holds =

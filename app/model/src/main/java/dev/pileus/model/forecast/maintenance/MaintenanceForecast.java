@@ -1,13 +1,14 @@
 package dev.pileus.model.forecast.maintenance;
 
-import java.util.List;
-import dev.pileus.model.forecast.Destination.Obstacle;
-import dev.pileus.model.cluster.state.ShutdownLimit;
-import dev.pileus.model.forecast.start.StartRisk;
-import dev.pileus.model.forecast.PlanStep;
-import java.util.stream.Stream;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.state.ShutdownLimit;
 import dev.pileus.model.forecast.Caution;
+import dev.pileus.model.forecast.Destination.Obstacle;
+import dev.pileus.model.forecast.PlanStep;
+import dev.pileus.model.forecast.start.StartRisk;
+import java.util.List;
+import java.util.stream.Stream;
+
 /// The predicted course of an evacuation or a restore, computed from one reading of the cluster.
 public sealed interface MaintenanceForecast permits EvacuationForecast, RestoreForecast {
 

@@ -1,21 +1,18 @@
 package dev.pileus.model.forecast.maintenance;
 
-import dev.pileus.model.forecast.start.StartRisk;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.Quorum.QuorumForecast;
-import dev.pileus.model.forecast.ServiceDoubts;
+import dev.pileus.model.forecast.start.StartRisk;
 import dev.pileus.model.hosts.services.HostService;
 import dev.pileus.model.hosts.services.ServiceAnswer;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Whether a member's host may go down: the worst answer of all that depends on it.
 ///
@@ -32,8 +29,9 @@ public record MemberVerdict(
         Optional<Phrase> run,
         List<String> rivals,
         Map<HostService, ServiceAnswer> services,
-        List<Doubt> unread, List<StartRisk> risks, Optional<EvacuationForecast> evacuation) {
-    
+        List<Doubt> unread,
+        List<StartRisk> risks,
+        Optional<EvacuationForecast> evacuation) {
 
     /// Orders answers from the best to the worst.
     public static final Comparator<Answer> SEVERITY =
@@ -87,5 +85,4 @@ public record MemberVerdict(
     public static Answer answer(ServiceAnswer service) {
         return service.isYes() ? Answer.NOW : service.isNo() ? Answer.NO : Answer.UNKNOWN;
     }
-
-    }
+}

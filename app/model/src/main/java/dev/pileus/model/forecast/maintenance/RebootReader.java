@@ -19,8 +19,8 @@ import dev.pileus.model.forecast.QuorumReader;
 import dev.pileus.model.forecast.ServiceDoubts;
 import dev.pileus.model.forecast.Underway;
 import dev.pileus.model.forecast.UserImpact;
-import dev.pileus.model.forecast.maintenance.MemberVerdict.Aspect;
 import dev.pileus.model.forecast.maintenance.MemberVerdict.Answer;
+import dev.pileus.model.forecast.maintenance.MemberVerdict.Aspect;
 import dev.pileus.model.forecast.start.Hazard;
 import dev.pileus.model.forecast.start.StartRisk;
 import dev.pileus.model.hosts.services.HostServices;
@@ -62,11 +62,17 @@ final class RebootReader {
         // The profiles hold the lock of a rolling maintenance.
         Doubt.about(image, Part.PROFILES).ifPresent(unread::add);
         var instances = member.map(reader::instances).orElse(absent);
-return new MemberVerdict(name, reader.quorum, member.map(reader::database).orElse(absent), instances,
-                        OwnWork.of(image).headline(),
-                        reader.rivals(),
-                        HostServices.forReboot(image, List.of(name)),
-                        member.isPresent() ? unread : List.of(), List.copyOf(reader.named), reader.evacuation);
+        return new MemberVerdict(
+                name,
+                reader.quorum,
+                member.map(reader::database).orElse(absent),
+                instances,
+                OwnWork.of(image).headline(),
+                reader.rivals(),
+                HostServices.forReboot(image, List.of(name)),
+                member.isPresent() ? unread : List.of(),
+                List.copyOf(reader.named),
+                reader.evacuation);
     }
 
     private static Aspect unknown(List<Doubt> doubts) {
@@ -159,7 +165,7 @@ return new MemberVerdict(name, reader.quorum, member.map(reader::database).orEls
         }
         grounds.add(new Ground.RunningInstances(running));
         var forecast = EvacuationForecast.of(image, name, EvacuationMode.AUTOMATIC);
-        
+
         if (!forecast.canRun()) {
             grounds.add(new Ground.CannotBeEvacuated(forecast.obstacles()));
             return Answer.NO;
@@ -185,7 +191,7 @@ return new MemberVerdict(name, reader.quorum, member.map(reader::database).orEls
             grounds.add(new Ground.EvacuationFails(staying));
             return Answer.NO;
         }
-        
+
         if (!services.isEmpty() || risks.stream().anyMatch(StartRisk::isCertain)) {
             return Answer.NO;
         }

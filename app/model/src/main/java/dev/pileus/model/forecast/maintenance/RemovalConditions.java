@@ -28,7 +28,7 @@ record RemovalConditions(
     private static final String DISK_LIMIT = "limits.disk";
 
     List<RemovalObstacle> unmet(MemberData data) {
-var images = data.images();
+        var images = data.images();
         var found = new ArrayList<RemovalObstacle>();
         data.volumes().forEach(move -> volume(move).ifPresent(found::add));
         // Incus and LXD copy images before a removal only up to this number.

@@ -1,13 +1,14 @@
 package dev.pileus.model.forecast.maintenance;
 
+import dev.pileus.api.StorageVolume;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.forecast.Destination.Obstacle;
 import dev.pileus.model.forecast.Quorum;
 import java.util.List;
-import java.util.Optional;
-import dev.pileus.model.forecast.Destination.Obstacle;
-import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.api.StorageVolume;
-import dev.pileus.model.cluster.InstanceKey;
 import java.util.Map;
+import java.util.Optional;
+
 /// The predicted course of removing a member from its cluster, computed from one cluster image.
 ///
 /// @param answers false for a silent member, in any status: it can only be removed by force, which
@@ -45,8 +46,8 @@ public record RemovalForecast(
     ///
     /// @param before the current quorum
     /// @param after the quorum once the cluster has rebalanced its database roles
-    /// @param successor the member that is likeliest to be promoted in its place; empty if it is not
-    ///   a voter or no member is eligible
+    /// @param successor the member that is likeliest to be promoted in its place; empty if it is
+    ///   not a voter or no member is eligible
     public record Votes(Quorum before, Quorum after, Optional<String> successor) {}
 
     /// Predicts the removal of a member.
@@ -54,7 +55,11 @@ public record RemovalForecast(
     /// @param volumes the custom volumes and buckets of all members, by pool name; empty if they
     ///   could not be read
     /// @param remote name of this cluster in the stock client, empty when it has none
-    public static RemovalForecast of(ClusterImage image, String member, Optional<Map<String, List<StorageVolume>>> volumes, String remote) {
+    public static RemovalForecast of(
+            ClusterImage image,
+            String member,
+            Optional<Map<String, List<StorageVolume>>> volumes,
+            String remote) {
         return new RemovalForecaster(image, member).forecast(volumes, remote);
     }
 

@@ -1,26 +1,26 @@
 package dev.pileus.model.forecast.maintenance;
 
-import dev.pileus.model.forecast.Quorum;
-import java.util.List;
-import dev.pileus.model.forecast.VoterGuard;
-import dev.pileus.model.forecast.ServerRules;
-import java.util.ArrayList;
-import dev.pileus.model.forecast.Doubt;
-import java.util.Optional;
-import dev.pileus.model.forecast.InstanceForecast;
 import dev.pileus.api.MemberStatus;
-import dev.pileus.model.forecast.InstancePrediction;
-import dev.pileus.model.forecast.Destination;
-import dev.pileus.model.forecast.EvacuationMode;
-import dev.pileus.model.forecast.Destination.Obstacle;
-import dev.pileus.model.cluster.MemberImage;
-import dev.pileus.model.forecast.RoleForecast;
-import java.util.stream.Stream;
-import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.api.StorageVolume;
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
-import java.util.Map;
+import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.UnreadPart.Part;
+import dev.pileus.model.forecast.Destination;
+import dev.pileus.model.forecast.Destination.Obstacle;
+import dev.pileus.model.forecast.Doubt;
+import dev.pileus.model.forecast.EvacuationMode;
+import dev.pileus.model.forecast.InstanceForecast;
+import dev.pileus.model.forecast.InstancePrediction;
+import dev.pileus.model.forecast.Quorum;
+import dev.pileus.model.forecast.RoleForecast;
+import dev.pileus.model.forecast.ServerRules;
+import dev.pileus.model.forecast.VoterGuard;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Computes a [RemovalForecast].
 record RemovalForecaster(ClusterImage image, String member) {
@@ -28,11 +28,14 @@ record RemovalForecaster(ClusterImage image, String member) {
     RemovalForecast forecast(Optional<Map<String, List<StorageVolume>>> volumes, String remote) {
         var known = image.member(member);
         boolean answers = known.filter(MemberImage::isSilent).isEmpty();
-        boolean inMaintenance = known.filter(found -> found.condition().inMaintenance()).isPresent();
+        boolean inMaintenance =
+                known.filter(found -> found.condition().inMaintenance()).isPresent();
         var instances = image.instancesOn(member).stream().map(InstanceKey::of).toList();
         var evacuation =
                 answers && !inMaintenance && !instances.isEmpty()
-                        ? Optional.of(EvacuationForecast.of(image, member, EvacuationMode.AUTOMATIC, remote))
+                        ? Optional.of(
+                                EvacuationForecast.of(
+                                        image, member, EvacuationMode.AUTOMATIC, remote))
                         : Optional.<EvacuationForecast>empty();
         var roles = new RoleForecast(image, member, ServerRules.of(image.server()));
         var obstacles = new ArrayList<>(obstacles(roles));
@@ -40,9 +43,10 @@ record RemovalForecaster(ClusterImage image, String member) {
             evacuation.ifPresent(forecast -> obstacles.addAll(forecast.obstacles()));
         }
         var data = MemberData.of(image, member, volumes);
-        var dependencies = answers && obstacles.isEmpty()
-                ? new RemovalConditions(image, member, volumes.orElse(Map.of())).unmet(data)
-                : List.<RemovalObstacle>of();
+        var dependencies =
+                answers && obstacles.isEmpty()
+                        ? new RemovalConditions(image, member, volumes.orElse(Map.of())).unmet(data)
+                        : List.<RemovalObstacle>of();
         return new RemovalForecast(
                 member,
                 answers,
@@ -69,7 +73,8 @@ record RemovalForecaster(ClusterImage image, String member) {
 
     private static List<InstanceKey> staying(EvacuationForecast evacuation) {
         return evacuation.instances().stream()
-                .filter(instance -> instance.destination() instanceof Destination.StaysHere
+                .filter(instance ->
+                        instance.destination() instanceof Destination.StaysHere
                                 || instance.destination() instanceof Destination.NoMemberFits
                                 || instance.destination() instanceof Destination.ScriptletFails
                                 || instance.destination() instanceof Destination.NotReached)
@@ -77,7 +82,7 @@ record RemovalForecaster(ClusterImage image, String member) {
                 .toList();
     }
 
-    private List<Obstacle> obstacles( RoleForecast roles) {
+    private List<Obstacle> obstacles(RoleForecast roles) {
         var general = Obstacles.ofCluster(image);
         if (!general.isEmpty()) {
             return general;

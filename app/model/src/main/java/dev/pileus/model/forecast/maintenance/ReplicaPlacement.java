@@ -119,7 +119,7 @@ final class ReplicaPlacement {
     /// Returns a risk for each replica that may join another on its target, or in a failure domain
     /// although there is a better one.
     List<StartRisk> sharing(List<InstanceForecast> forecasts, List<ReplicaMove> moves) {
-moves.forEach(move -> chosen.put(move.instance(), move.target()));
+        moves.forEach(move -> chosen.put(move.instance(), move.target()));
         var targets =
                 forecasts.stream()
                         .filter(one -> !apart.rules(instance(one)).isEmpty())

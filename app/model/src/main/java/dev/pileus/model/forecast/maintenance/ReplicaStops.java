@@ -1,8 +1,5 @@
 package dev.pileus.model.forecast.maintenance;
 
-import dev.pileus.model.forecast.maintenance.RestoreForecast.ReturnForecast;
-import java.util.stream.Collectors;
-import dev.pileus.model.forecast.InstanceForecast;
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.StatusCode;
@@ -11,17 +8,19 @@ import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.state.ApartRules;
 import dev.pileus.model.cluster.state.ApartRules.Rule;
 import dev.pileus.model.cluster.state.PlacementGroups;
+import dev.pileus.model.forecast.InstanceForecast;
 import dev.pileus.model.forecast.UserImpact;
+import dev.pileus.model.forecast.maintenance.RestoreForecast.ReturnForecast;
 import dev.pileus.model.forecast.start.Hazard;
 import dev.pileus.model.forecast.start.StartRisk;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The running replicas of one rule that a plan stops, if only for a restart. A rule with one known
@@ -45,7 +44,8 @@ public record ReplicaStops(Rule rule, List<InstanceKey> stopping, List<Instance>
     /// @param away the other members that go down, whose replicas do not count as serving
     public static List<ReplicaStops> of(
             ClusterImage image, MaintenanceForecast forecast, Collection<String> away) {
-        var stopped = switch (forecast) {
+        var stopped =
+                switch (forecast) {
                     case EvacuationForecast evacuation -> leaving(evacuation.instances());
                     case RestoreForecast restore -> returning(restore.returning());
                 };
@@ -95,14 +95,18 @@ public record ReplicaStops(Rule rule, List<InstanceKey> stopping, List<Instance>
 
     /// Returns the instances that an evacuation interrupts.
     private static Set<InstanceKey> leaving(List<InstanceForecast> instances) {
-        return instances.stream().filter(instance -> !UNINTERRUPTED.contains(instance.meanwhile()))
-                .map(InstanceForecast::key).collect(Collectors.toSet());
+        return instances.stream()
+                .filter(instance -> !UNINTERRUPTED.contains(instance.meanwhile()))
+                .map(InstanceForecast::key)
+                .collect(Collectors.toSet());
     }
 
     /// Returns the instances that a restore interrupts.
     private static Set<InstanceKey> returning(List<ReturnForecast> instances) {
-        return instances.stream().filter(instance -> instance.meanwhile() != UserImpact.STAYS_UP)
-                .map(ReturnForecast::key).collect(Collectors.toSet());
+        return instances.stream()
+                .filter(instance -> instance.meanwhile() != UserImpact.STAYS_UP)
+                .map(ReturnForecast::key)
+                .collect(Collectors.toSet());
     }
 
     public static boolean isInService(ClusterImage image, String member) {
@@ -111,17 +115,23 @@ public record ReplicaStops(Rule rule, List<InstanceKey> stopping, List<Instance>
                 .isPresent();
     }
 
-    static List<StartRisk> ofEvacuation(ClusterImage image, String member, List<InstanceForecast> instances, List<ReplicaMove> moves) {
+    static List<StartRisk> ofEvacuation(
+            ClusterImage image,
+            String member,
+            List<InstanceForecast> instances,
+            List<ReplicaMove> moves) {
         return risks(image, member, of(image, leaving(instances), awaited(moves), List.of()));
     }
 
-    static List<StartRisk> ofRestore(ClusterImage image, String member, List<ReturnForecast> instances) {
+    static List<StartRisk> ofRestore(
+            ClusterImage image, String member, List<ReturnForecast> instances) {
         return risks(image, member, of(image, returning(instances), List.of(), List.of()));
     }
 
-    /// Returns a risk for each service that may be interrupted, and for each replica that an earlier
-    /// evacuation may have left stopped.
-    private static List<StartRisk> risks(ClusterImage image, String member, List<ReplicaStops> rules) {
+    /// Returns a risk for each service that may be interrupted, and for each replica that an
+    /// earlier evacuation may have left stopped.
+    private static List<StartRisk> risks(
+            ClusterImage image, String member, List<ReplicaStops> rules) {
         var outages = rules.stream().flatMap(stops -> stops.outage(image, member).stream());
         return Stream.concat(outages, leftStopped(image, member)).toList();
     }

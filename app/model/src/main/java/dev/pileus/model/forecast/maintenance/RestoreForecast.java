@@ -1,6 +1,5 @@
 package dev.pileus.model.forecast.maintenance;
 
-import dev.pileus.model.forecast.start.StartRisk;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.Caution;
@@ -10,6 +9,7 @@ import dev.pileus.model.forecast.Quorum.MemberCount;
 import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.ServerRules;
 import dev.pileus.model.forecast.UserImpact;
+import dev.pileus.model.forecast.start.StartRisk;
 import java.util.List;
 
 /// The predicted course of restoring a member, computed from one reading of the cluster.
@@ -24,14 +24,17 @@ public record RestoreForecast(
         List<MemberCount> counts,
         List<Caution> cautions,
         List<PlanStep> steps,
-        List<Obstacle> obstacles, List<StartRisk> risks) implements MaintenanceForecast {
+        List<Obstacle> obstacles,
+        List<StartRisk> risks)
+        implements MaintenanceForecast {
     public RestoreForecast {
         returning = List.copyOf(returning);
         starting = List.copyOf(starting);
         counts = List.copyOf(counts);
         cautions = List.copyOf(cautions);
         steps = List.copyOf(steps);
-        obstacles = List.copyOf(obstacles); risks = List.copyOf(risks);
+        obstacles = List.copyOf(obstacles);
+        risks = List.copyOf(risks);
     }
 
     /// Computes a forecast whose stock client commands name no remote.
@@ -45,7 +48,7 @@ public record RestoreForecast(
     public static RestoreForecast of(
             ClusterImage image, String member, RestoreMode mode, String remote) {
         var rules = ServerRules.of(image.server());
-return new RestoreForecaster(image, member, mode, remote, rules).forecast();
+        return new RestoreForecaster(image, member, mode, remote, rules).forecast();
     }
 
     /// Returns the restore modes that the server supports, the default first.

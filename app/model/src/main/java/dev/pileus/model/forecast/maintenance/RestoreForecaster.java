@@ -43,8 +43,16 @@ record RestoreForecaster(
                         : away.stream().map(one -> returning(one, starts)).toList();
         var risks = new ArrayList<>(ReplicaStops.ofRestore(image, member, returning));
         risks.addAll(starts.risks());
-        return new RestoreForecast(member, mode, returning, starting.stream().map(InstanceKey::of).toList(), counts(returning), cautions(away), List.of(step()),
-                new Obstacles(image, member, rules).toRestore(mode, away), risks);
+        return new RestoreForecast(
+                member,
+                mode,
+                returning,
+                starting.stream().map(InstanceKey::of).toList(),
+                counts(returning),
+                cautions(away),
+                List.of(step()),
+                new Obstacles(image, member, rules).toRestore(mode, away),
+                risks);
     }
 
     private static List<Instance> inServerOrder(Stream<Instance> instances) {

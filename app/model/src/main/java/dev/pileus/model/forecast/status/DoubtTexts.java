@@ -6,7 +6,6 @@ import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.text.OversizeTexts;
 import dev.pileus.model.text.Phrase;
-import dev.pileus.model.text.Remark;
 import java.util.List;
 import java.util.Locale;
 
@@ -35,8 +34,7 @@ public final class DoubtTexts {
             case Doubt.Unprobed(var member) -> Phrase.of("status.doubt.unprobed", member);
             case Doubt.Restricted() -> Phrase.of("status.doubt.restricted");
             case Doubt.Pending(var part) -> Phrase.of("status.doubt.pending", name(part));
-            case Doubt.Unread(var part) ->
-                    unread(part);
+            case Doubt.Unread(var part) -> unread(part);
             case Doubt.NoConsent(var service) -> Phrase.of("services.unconfirmed", service.title());
             case Doubt.CephUnasked(var members) ->
                     Phrase.of("status.doubt.ceph", Phrase.firstOf(members, MOST, ", "));

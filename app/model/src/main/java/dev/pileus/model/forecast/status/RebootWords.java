@@ -1,15 +1,13 @@
 package dev.pileus.model.forecast.status;
 
-import java.util.ArrayList;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.Quorum;
-import dev.pileus.model.forecast.maintenance.MemberVerdict;
+import dev.pileus.model.forecast.maintenance.Ground;
 import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.model.forecast.maintenance.MemberVerdict.Answer;
-import dev.pileus.model.forecast.maintenance.Ground;
-import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -64,19 +62,22 @@ public final class RebootWords {
     }
 
     private static Phrase joined(List<Phrase> sentences) {
-        return new Phrase.Told(messages -> sentences.stream().map(messages::text).distinct()
-                .collect(Collectors.joining(messages.text("inspector.reboot.join"))));
+        return new Phrase.Told(messages ->
+                sentences.stream()
+                        .map(messages::text)
+                        .distinct()
+                        .collect(Collectors.joining(messages.text("inspector.reboot.join"))));
     }
 
     private static Phrase ground(Ground ground) {
         return switch (ground) {
             case Ground.RunningInstances(int count) ->
                     Phrase.of("inspector.reboot.instances", count);
-            
+
             case Ground.RunningOperation(String description) ->
                     Phrase.of("inspector.reboot.operation", description);
             case Ground.Underway() -> Phrase.of("inspector.reboot.underway");
-            
+
             case Ground.CannotBeEvacuated(var _) -> Phrase.of("inspector.reboot.stuck");
             case Ground.EvacuationFails(var instances) ->
                     Phrase.of("inspector.reboot.fails", instances.size(), names(instances));

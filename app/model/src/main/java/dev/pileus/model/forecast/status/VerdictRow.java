@@ -1,10 +1,8 @@
 package dev.pileus.model.forecast.status;
 
-import dev.pileus.model.forecast.maintenance.MemberVerdict;
+import dev.pileus.model.forecast.maintenance.Ground;
 import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.model.forecast.maintenance.MemberVerdict.Answer;
-import dev.pileus.model.forecast.maintenance.Ground;
-import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -54,14 +52,14 @@ public record VerdictRow(Phrase title, Answer answer, Phrase ground, Optional<In
         // The ground of an offline member speaks of its instances, not of the database.
         boolean offline = database.grounds().contains(new Ground.MemberOffline());
         if (!offline) {
-            
+
             rows.add(row("database", database.answer(), RebootWords.database(verdict)));
         }
         var instances = verdict.instances();
         if (instances.grounds().isEmpty()) {
             rows.add(row("instances", instances.answer(), Phrase.of("services.noInstances")));
         } else if (offline || !instances.equals(database)) {
-            
+
             rows.add(row("instances", instances.answer(), RebootWords.instances(verdict)));
         }
         verdict.services()

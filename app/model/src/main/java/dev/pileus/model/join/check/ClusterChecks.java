@@ -4,7 +4,6 @@ import dev.pileus.api.MemberStatus;
 import dev.pileus.model.change.MicroCloud;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
-import dev.pileus.model.cluster.state.OfflineLeader;
 import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.join.check.JoinCheck.Topic;
@@ -32,8 +31,6 @@ public final class ClusterChecks {
         }
         return MicroCloud.joinObstacle(cluster).map(CLUSTER::obstacle);
     }
-
-    
 
     public static List<JoinCheck> groups(ClusterImage cluster, List<String> groups) {
         return groups.stream()

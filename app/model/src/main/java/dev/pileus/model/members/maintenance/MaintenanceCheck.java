@@ -4,33 +4,31 @@ import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.change.expected.InstanceGoal;
+import dev.pileus.model.change.expected.InstanceResult;
+import dev.pileus.model.change.expected.InstanceResult.Verdict;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
 import dev.pileus.model.forecast.maintenance.RestoreForecast;
 import dev.pileus.model.members.maintenance.MaintenanceResult.Ending;
-import dev.pileus.model.change.expected.InstanceResult;
-import dev.pileus.model.change.expected.InstanceResult.Verdict;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Builds the [MaintenanceResult] of an evacuation or restore that was not seen to complete, and so is not read back.
+/// Builds the [MaintenanceResult] of an evacuation or restore that was not seen to complete, and so
+/// is not read back.
 final class MaintenanceCheck {
     private final MaintenanceForecast forecast;
-    
+
     private final Map<String, MemberStatus> members;
     private final Map<InstanceKey, Instance> instances;
 
     MaintenanceCheck(
-            MaintenanceForecast forecast,
-            List<ClusterMember> members,
-            List<Instance> instances) {
+            MaintenanceForecast forecast, List<ClusterMember> members, List<Instance> instances) {
         this.forecast = forecast;
-        
+
         this.members =
                 members.stream()
                         .collect(

@@ -41,7 +41,7 @@ import java.util.stream.Stream;
 /// The effects of an evacuation or a restore, for its plan and for the verdict about its member.
 public final class MaintenanceEffects {
     /// The most instances, and the most members for each, that are tried for a remedy.
-    private static final int MOST_TRIED = 3;
+    private static final int MAX_TRIED = 3;
 
     private final MaintenanceForecast forecast;
     private final ClusterImage image;
@@ -67,8 +67,7 @@ public final class MaintenanceEffects {
     }
 
     /// Returns the effects of a removal's evacuation, which no restore follows.
-    public static List<Effect> beforeRemoval(
-            EvacuationForecast forecast, ClusterImage image) {
+    public static List<Effect> beforeRemoval(EvacuationForecast forecast, ClusterImage image) {
         var reader = new MaintenanceEffects(forecast, image);
         reader.addEvacuation(forecast, Kind.DOWN);
         return List.copyOf(reader.effects);
@@ -90,7 +89,7 @@ public final class MaintenanceEffects {
         var failing = forecast.failures().stream().flatMap(risk -> risk.instances().stream());
         Stream.concat(failing, stopped.stream())
                 .distinct()
-                .limit(MOST_TRIED)
+                .limit(MAX_TRIED)
                 .forEach(this::offerMove);
     }
 
@@ -115,6 +114,7 @@ public final class MaintenanceEffects {
                 stopped.add(key);
                 effects.add(
                         Effect.deleted(Affected.of(key))
+                                .destroying(key, image)
                                 .because(Phrase.of("plan.effect.why.ephemeral"))
                                 .withGrounds(grounds(Caution.Deleted.class)));
             }
@@ -191,7 +191,7 @@ public final class MaintenanceEffects {
                         .filter(member -> !member.equals(instance.location()))
                         .filter(member -> ReplicaStops.isInService(image, member))
                         .sorted()
-                        .limit(MOST_TRIED)
+                        .limit(MAX_TRIED)
                         .filter(member -> servesOn(instance, member))
                         .filter(member ->
                                 ApartBreaks.ofMoves(image, Map.of(InstanceKey.of(instance), member))
@@ -225,7 +225,7 @@ public final class MaintenanceEffects {
     }
 
     private List<Remark> grounds(Class<? extends Caution> type) {
-        
+
         return forecast.cautions().stream()
                 .filter(type::isInstance)
                 .flatMap(caution -> CautionTexts.remark(forecast.member(), caution).stream())

@@ -1,17 +1,17 @@
 package dev.pileus.model.members.maintenance;
 
-import java.util.SequencedMap;
-import java.util.Collections;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Operation;
 import dev.pileus.model.change.expected.InstanceGoal;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -32,7 +32,7 @@ public record MaintenanceProgress(SequencedMap<InstanceKey, Stage> stages) {
     /// Matches the target of a migration. A restore names the source instead.
     private static final Pattern TARGET = Pattern.compile("\" to \"([^\"]+)\"");
 
-        public MaintenanceProgress {
+    public MaintenanceProgress {
         stages = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(stages));
     }
 
@@ -49,7 +49,6 @@ public record MaintenanceProgress(SequencedMap<InstanceKey, Stage> stages) {
     public int done() {
         return (int) stages.values().stream().filter(Stage.DONE::equals).count();
     }
-
 
     /// An instance on its way from one member to another.
     public record Transit(InstanceKey instance, String from, String to) {}

@@ -1,18 +1,19 @@
 package dev.pileus.model.members.maintenance;
 
-import dev.pileus.model.text.Phrase;
-import java.util.Map;
-import dev.pileus.model.change.expected.InstanceResult;
-import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
 import dev.pileus.client.Failure;
 import dev.pileus.model.change.expected.InstanceGoal;
+import dev.pileus.model.change.expected.InstanceResult;
 import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
+import dev.pileus.model.text.Phrase;
 import java.util.List;
+import java.util.Map;
 
 /// The result of an evacuation or restore: how the run ended, and the outcome for each instance.
 ///
 /// @param instances in the plan's order; empty when they could not be read afterwards
-public record MaintenanceResult(MaintenanceForecast forecast, Ending ending, List<InstanceResult> instances) {
+public record MaintenanceResult(
+        MaintenanceForecast forecast, Ending ending, List<InstanceResult> instances) {
     public MaintenanceResult {
         instances = List.copyOf(instances);
     }
@@ -26,7 +27,8 @@ public record MaintenanceResult(MaintenanceForecast forecast, Ending ending, Lis
         return isDone()
                 && isChecked()
                 && instances.stream()
-                        .allMatch(instance -> instance.verdict() == InstanceResult.Verdict.AS_PLANNED);
+                        .allMatch(instance ->
+                                instance.verdict() == InstanceResult.Verdict.AS_PLANNED);
     }
 
     /// Returns whether the instances were compared with the plan after the run; false if they could
@@ -38,7 +40,8 @@ public record MaintenanceResult(MaintenanceForecast forecast, Ending ending, Lis
     /// Returns this result with the instances as the read-back has last found them.
     public MaintenanceResult with(Map<InstanceKey, InstanceResult> found) {
         var goals = InstanceGoal.predicted(forecast).stream().map(InstanceGoal::key);
-        return new MaintenanceResult(forecast, ending, goals.filter(found::containsKey).map(found::get).toList());
+        return new MaintenanceResult(
+                forecast, ending, goals.filter(found::containsKey).map(found::get).toList());
     }
 
     /// Returns the instances that must be started manually.
@@ -67,7 +70,8 @@ public record MaintenanceResult(MaintenanceForecast forecast, Ending ending, Lis
         /// @param words the server's error message
         record Failed(String request, String words) implements Ending {}
 
-        /// One of the console's own moves has failed or was cancelled, before the server's operation.
+        /// One of the console's own moves has failed or was cancelled, before the server's
+        /// operation.
         record MoveFailed(Phrase words) implements Ending {}
 
         /// The request was not delivered or was refused. No operation was started, unless the
@@ -81,5 +85,4 @@ public record MaintenanceResult(MaintenanceForecast forecast, Ending ending, Lis
         /// given up.
         record Unseen(String request) implements Ending {}
     }
-
-    }
+}

@@ -43,19 +43,18 @@ public record MaintenanceRunner(
     /// longer than a daemon restart takes.
     static final Duration IDLE_TIMEOUT = Duration.ofMinutes(2);
 
-    public MaintenanceRunner(StepContext context, MaintenanceForecast forecast, Consumer<Phrase> progress) {
+    public MaintenanceRunner(
+            StepContext context, MaintenanceForecast forecast, Consumer<Phrase> progress) {
         this(context, forecast, IDLE_TIMEOUT, progress);
     }
 
-    
-
     /// Runs the plan and blocks until it has ended. An interrupt ends the wait, not the server's
-    /// operation. The result lists the instances only if the run was not seen to complete; otherwise
-    /// the read-back judges them.
+    /// operation. The result lists the instances only if the run was not seen to complete;
+    /// otherwise the read-back judges them.
     ///
     /// @throws IllegalArgumentException if the plan has obstacles
     public MaintenanceResult run() {
-        
+
         if (!forecast.canRun()) {
             throw new IllegalArgumentException("Cannot run: " + forecast.obstacles());
         }
@@ -67,9 +66,8 @@ public record MaintenanceRunner(
         }
         var ending = ending();
         return ending instanceof Ending.Done
-                        ? new MaintenanceResult(forecast, ending, List.of())
-                        : check(ending);
-        
+                ? new MaintenanceResult(forecast, ending, List.of())
+                : check(ending);
     }
 
     /// Runs the steps in order and stops at the first one that does not succeed.
@@ -152,13 +150,14 @@ public record MaintenanceRunner(
     /// Reads once what has become of the instances, for a run that is not read back.
     public MaintenanceResult check(Ending ending) {
         var server = context.server();
-        
+
         if (ending instanceof Ending.NotBegun(var _, var _, Failure.Interrupted _)) {
             return new MaintenanceResult(forecast, ending, List.of());
         }
         try {
             var members = server.members().list();
-            return new MaintenanceCheck(forecast, members, server.instances().list()).result(ending);
+            return new MaintenanceCheck(forecast, members, server.instances().list())
+                    .result(ending);
         } catch (ClientException unreadable) {
             LOG.warn("What became of the instances could not be read", unreadable);
             return new MaintenanceResult(forecast, ending, List.of());

@@ -10,10 +10,7 @@ import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.ReplicaMove;
 import dev.pileus.model.instances.move.Relocation;
 import dev.pileus.model.members.maintenance.MaintenanceResult.Ending;
-import dev.pileus.model.text.Language;
-import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +19,6 @@ import java.util.Optional;
 /// Makes an evacuation's own moves, one at a time. Each instance gets the server's origin key, as
 /// in the server's evacuation, so that any client's restore brings it back.
 record ReplicaMoves(StepContext context, EvacuationForecast forecast) {
-    
 
     /// Returns the first failure or the user's cancellation, after which nothing more is stopped.
     Optional<Ending> run(List<ReplicaMove> moves) {

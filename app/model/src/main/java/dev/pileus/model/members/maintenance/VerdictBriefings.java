@@ -27,7 +27,7 @@ public final class VerdictBriefings {
     /// Returns the services that object, the effects of the evacuation, and the services that
     /// agree.
     public static Briefing of(MemberVerdict verdict, ClusterImage image, Messages messages) {
-        
+
         // The database answers for itself.
         var effects =
                 verdict.evacuation().stream()

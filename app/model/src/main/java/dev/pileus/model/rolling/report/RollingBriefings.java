@@ -1,12 +1,12 @@
 package dev.pileus.model.rolling.report;
 
-import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.Briefing;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.PlanBriefings;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.instances.move.RiskEffects;
 import dev.pileus.model.members.maintenance.MaintenanceEffects;
 import dev.pileus.model.members.maintenance.RunRestarts;

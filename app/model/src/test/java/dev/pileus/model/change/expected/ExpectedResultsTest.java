@@ -112,10 +112,7 @@ class ExpectedResultsTest {
         answer("/1.0/instances", json(before.instances()));
         var expected =
                 readBack.withBaselines(
-                        ExpectedMaintenance.of(
-                                plan,
-                                () -> Duration.ofSeconds(4),
-                                _ -> {}));
+                        ExpectedMaintenance.of(plan, () -> Duration.ofSeconds(4), _ -> {}));
         var after = three().status("Evacuated", "m1").running("m2", names);
         answer("/1.0/instances", json(after.image().instances()));
         members(after);
@@ -309,9 +306,7 @@ class ExpectedResultsTest {
     void anEvacuationExpectsItsMemberEvacuatedAndItsInstancesMoved() {
         var plan = EvacuationForecast.of(three().add(BARE).image(), "m1", EvacuationMode.AUTOMATIC);
 
-        assertThat(
-                        ExpectedMaintenance.of(
-                                plan, () -> Duration.ZERO, _ -> {}))
+        assertThat(ExpectedMaintenance.of(plan, () -> Duration.ZERO, _ -> {}))
                 .map(postcondition -> ENGLISH.text(postcondition.expected()))
                 .contains("m1 is evacuated.", "web runs on m2.");
     }
@@ -346,10 +341,7 @@ class ExpectedResultsTest {
     @Test
     void anotherTargetIsOnlyNotedForAnEvacuation() {
         var plan = EvacuationForecast.of(three().add(BARE).image(), "m1", EvacuationMode.AUTOMATIC);
-        var evacuated =
-                ExpectedMaintenance.of(
-                                plan, () -> Duration.ZERO, _ -> {})
-                        .getLast();
+        var evacuated = ExpectedMaintenance.of(plan, () -> Duration.ZERO, _ -> {}).getLast();
 
         is(BARE);
         assertThat(after(evacuated, () -> is(BARE.on("m3"))))

@@ -2,14 +2,14 @@ package dev.pileus.model.cluster.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Optional;
-import java.util.Map;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Reachability;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.forecast.maintenance.RemovalForecast;
 import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +32,9 @@ class HiddenOutagesTest {
     @ParameterizedTest
     @ValueSource(strings = {"Evacuated", "Evacuating", "Restoring", "Blocked"})
     void aMemberThatFailsForTheThresholdCanBeRemovedByForce(String status) throws Exception {
-        var removal = RemovalForecast.of(await(status, Reachability::failing), "m3", Optional.of(Map.of()), "");
+        var removal =
+                RemovalForecast.of(
+                        await(status, Reachability::failing), "m3", Optional.of(Map.of()), "");
 
         assertThat(now).isEqualTo(Instant.EPOCH.plusSeconds(20));
         assertThat(removal.answers()).isFalse();
@@ -63,7 +65,8 @@ class HiddenOutagesTest {
                                         ? Reachability.failing(at)
                                         : Reachability.UNPROBED);
 
-        assertThat(RemovalForecast.of(image, "m3", Optional.of(Map.of()), "").obstacles()).isNotEmpty();
+        assertThat(RemovalForecast.of(image, "m3", Optional.of(Map.of()), "").obstacles())
+                .isNotEmpty();
     }
 
     @Test

@@ -45,7 +45,7 @@ class EvacuationForecastTest {
                                 "gpu", UserImpact.STOPPED_UNTIL_RESTORE,
                                 "batch", UserImpact.WAS_STOPPED));
         assertThat(plan(scene).cautions()).containsExactly(new Caution.Stops(List.of(key("gpu"))));
-assertThat(plan(scene).risks()).isEmpty();
+        assertThat(plan(scene).risks()).isEmpty();
     }
 
     @Test
@@ -180,7 +180,8 @@ assertThat(plan(scene).risks()).isEmpty();
 
         assertThat(meanwhile(plan(scene)))
                 .isEqualTo(Map.of("a", UserImpact.LEFT_RUNNING, "b", UserImpact.LEFT_RUNNING));
-        assertThat(MemberVerdict.of(scene.image(), "m1").answer()).isEqualTo(MemberVerdict.Answer.NO);
+        assertThat(MemberVerdict.of(scene.image(), "m1").answer())
+                .isEqualTo(MemberVerdict.Answer.NO);
     }
 
     @Test
@@ -282,7 +283,7 @@ assertThat(plan(scene).risks()).isEmpty();
         assertThat(plan.forecast(key("once")).orElseThrow().destination())
                 .isEqualTo(new Destination.Deleted());
         assertThat(plan.cautions()).containsExactly(new Caution.Deleted(List.of(key("once"))));
-assertThat(plan.risks()).isEmpty();
+        assertThat(plan.risks()).isEmpty();
         assertThat(plan.counts())
                 .containsExactly(
                         new MemberCount("m1", 2, 0),

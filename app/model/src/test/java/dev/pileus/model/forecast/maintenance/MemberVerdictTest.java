@@ -4,14 +4,14 @@ import static dev.pileus.model.forecast.Guest.running;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import dev.pileus.model.forecast.Verdicts;
-import dev.pileus.model.forecast.Caution;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Trouble;
+import dev.pileus.model.forecast.Caution;
 import dev.pileus.model.forecast.Destination.Obstacle;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
+import dev.pileus.model.forecast.Verdicts;
 import dev.pileus.model.forecast.maintenance.MemberVerdict.Answer;
 import java.util.List;
 import java.util.stream.Stream;

@@ -83,7 +83,8 @@ class ObstaclesTest {
 
         assertThat(evacuation(lxd, EvacuationMode.STOP).obstacles())
                 .containsExactly(new Obstacle.EvacuationModeNotOffered(EvacuationMode.STOP));
-        assertThat(EvacuationForecast.modesOf(lxd.image())).containsExactly(EvacuationMode.AUTOMATIC);
+        assertThat(EvacuationForecast.modesOf(lxd.image()))
+                .containsExactly(EvacuationMode.AUTOMATIC);
         assertThat(EvacuationForecast.modesOf(scene().image()))
                 .containsExactly(
                         EvacuationMode.AUTOMATIC,

@@ -169,6 +169,6 @@ class RestoreForecastTest {
 
         assertThat(plan.returning().getFirst().meanwhile()).isEqualTo(impact);
         assertThat(plan.cautions()).hasSize(cautions);
-assertThat(plan.risks()).isEmpty();
+        assertThat(plan.risks()).isEmpty();
     }
 }

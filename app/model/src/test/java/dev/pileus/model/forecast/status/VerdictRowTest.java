@@ -2,9 +2,9 @@ package dev.pileus.model.forecast.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
+import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import java.time.Clock;

@@ -2,8 +2,6 @@ package dev.pileus.model.members.maintenance;
 
 import static dev.pileus.model.members.maintenance.Settling.eventually;
 
-import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
-import java.util.Map;
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberRole;
 import dev.pileus.api.Product;
@@ -28,9 +26,10 @@ import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.forecast.UserImpact;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
+import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
+import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.model.forecast.maintenance.RemovalForecast;
 import dev.pileus.model.forecast.maintenance.RestoreForecast;
-import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.model.forecast.start.StartRisk;
 import dev.pileus.model.instances.move.InstanceMove;
 import dev.pileus.model.members.MaintenancePlan;
@@ -42,6 +41,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;

@@ -2,7 +2,6 @@ package dev.pileus.model.members.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.members.CephRemovalPlan;
 import dev.pileus.api.Json;
 import dev.pileus.api.Product;
 import dev.pileus.model.change.StepContext;
@@ -18,6 +17,7 @@ import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.instances.move.Relocation;
+import dev.pileus.model.members.CephRemovalPlan;
 import dev.pileus.model.members.RemovalPlan;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
@@ -245,7 +245,9 @@ class LostAnswersTest {
         return RemovalPlan.of(
                 Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3", "m4").image(),
                 "m4",
-                Optional.of(Map.of()), new StockCommands(Product.INCUS, ""), new CephRemovalPlan.None());
+                Optional.of(Map.of()),
+                new StockCommands(Product.INCUS, ""),
+                new CephRemovalPlan.None());
     }
 
     /// Returns a plan whose only step starts an operation, calls `accepted`, and waits.

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.MemberRole;
+import dev.pileus.model.change.expected.InstanceResult.Verdict;
 import dev.pileus.model.cluster.Peers;
 import dev.pileus.model.cluster.live.FreshImage;
 import dev.pileus.model.forecast.EvacuationMode;
@@ -12,7 +13,6 @@ import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.model.health.checks.HealthChecks;
-import dev.pileus.model.change.expected.InstanceResult.Verdict;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.OwnCluster;

@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
+import dev.pileus.model.change.expected.InstanceResult;
+import dev.pileus.model.change.expected.InstanceResult.Verdict;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.forecast.EvacuationMode;
@@ -15,10 +16,9 @@ import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
+import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
 import dev.pileus.model.forecast.maintenance.RestoreForecast;
 import dev.pileus.model.members.maintenance.MaintenanceResult.Ending;
-import dev.pileus.model.change.expected.InstanceResult;
-import dev.pileus.model.change.expected.InstanceResult.Verdict;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -149,7 +149,6 @@ class MaintenanceCheckTest {
     private static MaintenanceResult result(MaintenanceForecast plan, Ending ending, Scene after) {
         ClusterImage now = after.image();
         var members = now.members().stream().map(MemberImage::member).toList();
-        return new MaintenanceCheck(plan, members, now.instances())
-                .result(ending);
+        return new MaintenanceCheck(plan, members, now.instances()).result(ending);
     }
 }

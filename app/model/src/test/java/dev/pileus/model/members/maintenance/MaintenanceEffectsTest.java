@@ -2,7 +2,6 @@ package dev.pileus.model.members.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.api.Instance;
 import dev.pileus.model.balance.moves.BalanceRequest;
 import dev.pileus.model.balance.moves.BalanceRequest.Move;
@@ -26,6 +25,7 @@ import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
+import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.model.instances.InstanceRequest;
 import dev.pileus.model.members.Briefings;
 import dev.pileus.model.members.MemberRequest;

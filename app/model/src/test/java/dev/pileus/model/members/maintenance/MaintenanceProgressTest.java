@@ -73,8 +73,7 @@ class MaintenanceProgressTest {
                         Map.entry(key("a"), Stage.DONE),
                         Map.entry(key("b"), Stage.WAITING),
                         Map.entry(key("c"), Stage.WAITING));
-        assertThat(MaintenanceProgress.of(PLAN, image).done())
-                .isEqualTo(1);
+        assertThat(MaintenanceProgress.of(PLAN, image).done()).isEqualTo(1);
     }
 
     private static Scene scene() {

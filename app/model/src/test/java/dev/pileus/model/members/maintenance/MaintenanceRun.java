@@ -1,8 +1,8 @@
 package dev.pileus.model.members.maintenance;
 
-import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepContext;
+import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
@@ -39,6 +39,8 @@ public final class MaintenanceRun {
                         silence,
                         _ -> {});
         var result = runner.run();
-        return result.isDone() && result.instances().isEmpty() ? runner.check(result.ending()) : result;
+        return result.isDone() && result.instances().isEmpty()
+                ? runner.check(result.ending())
+                : result;
     }
 }

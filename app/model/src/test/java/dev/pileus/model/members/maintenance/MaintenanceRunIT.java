@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.ClusterMember;
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.expected.InstanceResult;
+import dev.pileus.model.change.expected.InstanceResult.Verdict;
 import dev.pileus.model.cluster.Peers;
 import dev.pileus.model.forecast.Destination;
 import dev.pileus.model.forecast.EvacuationMode;
@@ -15,8 +17,6 @@ import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.RestoreForecast;
 import dev.pileus.model.members.maintenance.MaintenanceProgress.Stage;
 import dev.pileus.model.members.maintenance.MaintenanceResult.Ending;
-import dev.pileus.model.change.expected.InstanceResult;
-import dev.pileus.model.change.expected.InstanceResult.Verdict;
 import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
@@ -101,17 +101,11 @@ class MaintenanceRunIT {
                 var seen = ConcurrentHashMap.<Stage>newKeySet();
                 live.subscribe(update ->
                         seen.addAll(
-                                MaintenanceProgress.of(
-                                                plan, update.image())
-                                        .stages()
-                                        .values()));
+                                MaintenanceProgress.of(plan, update.image()).stages().values()));
                 wentAsPlanned(new MaintenanceRun(server).carryOut(plan));
 
                 await().atMost(TIMEOUT)
-                        .until(() ->
-                                MaintenanceProgress.of(plan, live.image())
-                                                .done()
-                                        == 3);
+                        .until(() -> MaintenanceProgress.of(plan, live.image()).done() == 3);
                 assertThat(seen).contains(Stage.WAITING, Stage.MOVING, Stage.DONE);
             } finally {
                 cluster.tidy();

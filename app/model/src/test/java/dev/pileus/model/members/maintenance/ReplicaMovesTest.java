@@ -2,9 +2,6 @@ package dev.pileus.model.members.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Clock;
-import dev.pileus.model.text.Language;
-import dev.pileus.model.text.Messages;
 import dev.pileus.api.Instance;
 import dev.pileus.model.change.power.PauseMark;
 import dev.pileus.model.cluster.state.ApartRules;
@@ -14,6 +11,9 @@ import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.members.maintenance.MaintenanceResult.Ending;
+import dev.pileus.model.text.Language;
+import dev.pileus.model.text.Messages;
+import java.time.Clock;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -113,7 +113,8 @@ class ReplicaMovesTest {
     private String failure(boolean cancelled) {
         try (var client = server.client()) {
             var result = new MaintenanceRun(client).carryOut(plan, () -> cancelled);
-            return new Messages(Language.ENGLISH, Clock.systemUTC()).text(((Ending.MoveFailed) result.ending()).words());
+            return new Messages(Language.ENGLISH, Clock.systemUTC())
+                    .text(((Ending.MoveFailed) result.ending()).words());
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.pileus.model.members.maintenance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.expected.InstanceResult;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Peers;
 import dev.pileus.model.forecast.Destination;
@@ -15,7 +16,6 @@ import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.RestoreForecast;
 import dev.pileus.model.forecast.scriptlet.ScriptletResult;
 import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
-import dev.pileus.model.change.expected.InstanceResult;
 import dev.pileus.model.settings.placement.ScriptletExample;
 import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;

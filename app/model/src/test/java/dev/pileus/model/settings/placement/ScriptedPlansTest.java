@@ -5,7 +5,6 @@ import static dev.pileus.model.settings.placement.ScriptedScene.image;
 import static dev.pileus.model.settings.placement.ScriptedScene.script;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.forecast.maintenance.Ground;
 import dev.pileus.api.Json;
 import dev.pileus.api.NewInstance;
 import dev.pileus.model.change.PlanFacts;
@@ -29,6 +28,7 @@ import dev.pileus.model.forecast.SinglePlacement;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.forecast.UserImpact;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
+import dev.pileus.model.forecast.maintenance.Ground;
 import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
 import dev.pileus.model.instances.InstanceRequest;
@@ -58,7 +58,7 @@ class ScriptedPlansTest {
 
         assertThat(targets(image)).containsOnly(new MovesTo("m3"));
         assertThat(plan(image).cautions()).isEmpty();
-assertThat(plan(image).risks()).isEmpty();
+        assertThat(plan(image).risks()).isEmpty();
         assertThat(plan(image).arrivals()).containsExactly(Map.entry("m3", 3));
         assertThat(sheet(image).rows().getFirst().toString())
                 .contains("line 3: set_target(\"m3\")");
@@ -215,9 +215,7 @@ assertThat(plan(image).risks()).isEmpty();
                 Scene.of(Software.PILEUS, "m1", "m2", "m3").running("m1", "a").stopped("m1", "b");
 
         assertThat(MemberVerdict.of(image(scene, REFUSES_B), "m1").instances().grounds())
-                .contains(
-                        new Ground.EvacuationFails(
-                                List.of(new InstanceKey("default", "b"))));
+                .contains(new Ground.EvacuationFails(List.of(new InstanceKey("default", "b"))));
     }
 
     @Test
