@@ -17,10 +17,11 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// Answers recorded from Incus 7. `web` has 198.51.100.2 on `ovn0`, whose ACL `a` allows the TCP
 /// ports 80 and 443.
-abstract class PortFixture {
-    static final ForwardKind KIND = ForwardKind.INSTANCE;
-    static final ForwardKind.Id FORWARD = new ForwardKind.Id("default", "ovn0", "192.0.2.130", "");
-    static final String WEB =
+public abstract class PortFixture {
+    protected static final ForwardKind KIND = ForwardKind.INSTANCE;
+    protected static final ForwardKind.Id FORWARD =
+            new ForwardKind.Id("default", "ovn0", "192.0.2.130", "");
+    protected static final String WEB =
             "protocol=tcp listen_port=8080 target_address=198.51.100.2 target_port=80";
     static final String STRAY = WEB + " target_address=198.51.100.77";
 
@@ -29,7 +30,7 @@ abstract class PortFixture {
                     .readValue(
                             getClass().getResourceAsStream("/acl/incus7.json"),
                             AclFixture.Recorded.class);
-    final ObjectNode answers =
+    protected final ObjectNode answers =
             (ObjectNode)
                     Json.mapper()
                             .readTree(getClass().getResourceAsStream("/acl/incus7-ports.json"));
@@ -83,13 +84,13 @@ abstract class PortFixture {
         }
     }
 
-    Script script() throws Exception {
+    protected Script script() throws Exception {
         var script = Script.start().answers("/1.0/networks/br0/forwards", "[]");
         answers.forEachEntry((path, answer) -> script.answers("/1.0/" + path, answer.toString()));
         return script;
     }
 
-    ClusterImage image(ServerApi server) {
+    protected ClusterImage image(ServerApi server) {
         var image = recorded.image(scene).withObservation(hosts);
         image = ResourceLists.add(image, KIND, KIND.list(server, image));
         return ResourceLists.add(

@@ -47,6 +47,36 @@ final class RequestSamples {
             m1 m2 m3 m4: definition-delete-network definition-delete-storage-pool
             """;
 
+    /// The worst that each sample does to users. A new sample needs an entry.
+    private static final String HARMS =
+            """
+            LOSS copy-rebuild definition-delete-image definition-delete-storage-pool
+            LOSS instance-delete instance-delete-snapshot instance-revert member-remove prune
+            LOSS replace volume-batch volume-delete volume-delete-snapshot volume-revert
+            CHANGE put-back
+            OUTAGE access-revoke-client config-of-instance
+            OUTAGE instance-change-power-freeze instance-change-power-stop member-evacuate-stop
+            OUTAGE certificate config-of-profile
+            CHANGE balance copy-to-pool
+            INTERRUPTION copy-to-project instance-change-power-restart
+            INTERRUPTION instance-move join member-evacuate member-restore transfer
+            NONE access-issue-token access-restrict-client access-revoke-trust-token apart
+            NONE archive-export archive-import-instance archive-import-volume backup backup-proof
+            NONE cluster-form cluster-revoke-token config-of-image config-of-member
+            NONE config-of-network config-of-pool config-of-project
+            NONE copy-from-snapshot copy-publish definition-create-profile
+            NONE definition-create-project definition-define-network definition-define-pool
+            NONE definition-delete-network definition-delete-profile definition-delete-project
+            NONE field-edit group-create group-delete group-edit image-add-alias image-copy
+            NONE image-download image-remove-alias image-upload instance-change-power-start
+            NONE instance-change-power-unfreeze instance-create instance-rename instance-snapshot
+            NONE iso-eject iso-upload member-add-to-group member-edit member-set-domain
+            NONE resource-create resource-delete resource-edit restore schedule settings
+            NONE settings-healing tags volume-attach volume-copy volume-create volume-detach
+            NONE volume-move volume-resize volume-snapshot volume-transfer
+            NONE warning-acknowledge warning-delete
+            """;
+
     /// A request with the facts for its plan.
     ///
     /// @param heldMembers the members whose turn in a rolling maintenance refuses it
@@ -56,7 +86,16 @@ final class RequestSamples {
             PlanRequest request,
             PlanFacts facts,
             Set<String> heldMembers,
-            boolean needsRight) {}
+            boolean needsRight) {
+        Harm harm() {
+            return HARMS.lines()
+                    .map(line -> List.of(line.split(" ", -1)))
+                    .filter(words -> words.contains(name))
+                    .map(words -> Harm.valueOf(words.getFirst()))
+                    .findFirst()
+                    .orElseThrow(() -> new AssertionError("Add " + name + " to HARMS"));
+        }
+    }
 
     private RequestSamples() {}
 

@@ -24,7 +24,6 @@ import dev.pileus.model.cluster.state.RunProgress.Stage;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.forecast.MarkedImages;
 import dev.pileus.model.members.Briefings;
-import dev.pileus.model.planfile.RequestHarms.Harm;
 import dev.pileus.model.planfile.RequestSamples.Sample;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
@@ -87,7 +86,7 @@ class RequestWalkTest {
 
     private static void assertHeadline(Sample sample, Language language) {
         var messages = new Messages(language, SamplePlans.CLOCK);
-        var harm = RequestHarms.of(sample.name());
+        var harm = sample.harm();
         var briefing = Briefings.of(plan(sample), sample.facts().image());
         var headline = messages.text(briefing.headline());
 
@@ -108,7 +107,7 @@ class RequestWalkTest {
     @TestFactory
     Stream<DynamicTest> aLossNeedsConsent() {
         var runner = PlanRunner.withoutServer();
-        var losing = samples.stream().filter(sample -> RequestHarms.of(sample.name()) == Harm.LOSS);
+        var losing = samples.stream().filter(sample -> sample.harm() == Harm.LOSS);
         return DynamicTest.stream(
                 losing,
                 Sample::name,

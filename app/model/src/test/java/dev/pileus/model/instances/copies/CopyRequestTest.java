@@ -11,6 +11,7 @@ import dev.pileus.client.ServerCalls.Permission;
 import dev.pileus.model.change.LiveRequests;
 import dev.pileus.model.change.PlanCase;
 import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.Planner;
 import dev.pileus.model.change.SampleImages;
@@ -20,22 +21,17 @@ import dev.pileus.model.cluster.IdentityView;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.Scene;
-import dev.pileus.model.planfile.PlanFormat;
-import dev.pileus.model.planfile.PlannedCluster;
-import dev.pileus.model.planfile.SavedPlan;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.node.ObjectNode;
 
-class CopyRequestTest {
+public class CopyRequestTest {
     private static final InstanceKey WEB = new InstanceKey("default", "web");
     private static final Guest RUNNING = Guest.running("web");
     private static final MoveLosses NOTHING = new MoveLosses(List.of());
@@ -152,20 +148,13 @@ class CopyRequestTest {
                 .contains("can_create_instances", "shop");
     }
 
-    @Test
-    void survivesAPlanFile(@TempDir Path folder) throws Exception {
-        var image = image(scene(RUNNING));
-        for (var request : List.of(PUBLISH, TO_POOL, TO_PROJECT, rebuild("debian"), copy("old"))) {
-            var saved =
-                    SavedPlan.of(
-                            request,
-                            PlanFacts.of(image, ""),
-                            new PlannedCluster("lab", "", "ab", List.of()),
-                            PlanCase.ENGLISH);
-            var file = folder.resolve(saved.suggestedName());
-            PlanFormat.save(saved, file);
-            assertThat(PlanFormat.open(file)).isEqualTo(saved);
-        }
+    /// Returns a request of each kind, for [#sampleImage].
+    public static List<PlanRequest> samples() {
+        return List.of(PUBLISH, TO_POOL, TO_PROJECT, rebuild("debian"), copy("old"));
+    }
+
+    public static ClusterImage sampleImage() {
+        return image(scene(RUNNING));
     }
 
     @Test

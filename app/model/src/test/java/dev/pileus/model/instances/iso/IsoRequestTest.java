@@ -23,16 +23,11 @@ import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.instances.InstanceRequest;
 import dev.pileus.model.members.maintenance.Script;
-import dev.pileus.model.planfile.PlanFormat;
-import dev.pileus.model.planfile.PlannedCluster;
-import dev.pileus.model.planfile.SavedPlan;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class IsoRequestTest {
+public class IsoRequestTest {
     private static final Entity.Volume DEBIAN =
             new Entity.Volume("local", "default", "debian", "m2");
     private static final IsoRequest UPLOAD =
@@ -139,15 +134,13 @@ class IsoRequestTest {
                         "incus start vm");
     }
 
-    @Test
-    void survivesAPlanFile(@TempDir Path folder) throws Exception {
-        var cluster = new PlannedCluster("lab", "", "ab", List.of());
-        var saved =
-                SavedPlan.of(UPLOAD, PlanFacts.of(image(scene()), ""), cluster, PlanCase.ENGLISH);
-        var file = folder.resolve(saved.suggestedName());
-        PlanFormat.save(saved, file);
+    /// Returns an upload, for [#sampleImage].
+    public static PlanRequest sample() {
+        return UPLOAD;
+    }
 
-        assertThat(PlanFormat.open(file)).isEqualTo(saved);
+    public static ClusterImage sampleImage() {
+        return image(scene());
     }
 
     private static IsoRequest upload(String pool, String name) {
