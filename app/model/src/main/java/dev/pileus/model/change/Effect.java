@@ -157,6 +157,11 @@ public record Effect(
         return effects.stream().flatMap(effect -> effect.grounds.stream()).distinct().toList();
     }
 
+    /// Returns the data that effects destroy in their order, each once.
+    public static List<DataIdentity> destroyedBy(List<Effect> effects) {
+        return effects.stream().flatMap(effect -> effect.destroyed.stream()).distinct().toList();
+    }
+
     /// Returns what is folded behind the effect's line.
     public List<Remark> details() {
         return Stream.concat(grounds.stream(), cause.background().stream()).toList();

@@ -75,10 +75,6 @@ public record ReopenedPlan(
         return current.cautions();
     }
 
-    @Override
-    public List<DataIdentity> destroys(ClusterImage image) {
-        return current.destroys(image);
-    }
 
     @Override
     public boolean isDestructive() {

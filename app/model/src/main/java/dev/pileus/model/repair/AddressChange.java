@@ -2,7 +2,6 @@ package dev.pileus.model.repair;
 
 import dev.pileus.api.Product;
 import dev.pileus.client.HostAddress;
-import dev.pileus.model.change.Affecting;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.MicroCloud;
 import dev.pileus.model.change.Outcome;
@@ -59,10 +58,6 @@ public record AddressChange(
         return wanted.problem().map(problem -> new Remark(Tone.DANGER, problem)).stream().toList();
     }
 
-    @Override
-    public List<Remark> cautions() {
-        return RepairSteps.instancesStop(commands, Phrase.verbatim(names()));
-    }
 
     @Override
     public Optional<Phrase> acknowledgement() {
@@ -180,7 +175,7 @@ public record AddressChange(
     /// Fails before any daemon is stopped if a member cannot be reached, or if its new address
     /// leads to the database of another member.
     private record Check(List<MovingMember> members, AdminCommands commands, String copy)
-            implements Task, Affecting {
+            implements Task {
         @Override
         public List<Effect> effects(ClusterImage image) {
             var names = members.stream().map(MovingMember::name).toList();

@@ -1,5 +1,6 @@
 package dev.pileus.model.backup.job;
 
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.backup.restic.ResticLocation;
 import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.PlannedChange;
@@ -26,7 +27,7 @@ public final class BackupAge {
     /// run on this computer.
     public static List<Remark> of(PlannedChange plan, ClusterImage image, Instant now) {
         return BackupStatus.of(image)
-                .map(status -> of(plan.destroys(image), status, now))
+                .map(status -> of(Effect.destroyedBy(plan.effects(image)), status, now))
                 .orElse(List.of());
     }
 

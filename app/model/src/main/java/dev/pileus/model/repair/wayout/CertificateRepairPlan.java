@@ -3,7 +3,6 @@ package dev.pileus.model.repair.wayout;
 import dev.pileus.base.ShellWords;
 import dev.pileus.client.Endpoint;
 import dev.pileus.model.change.Affected;
-import dev.pileus.model.change.Affecting;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
@@ -47,7 +46,7 @@ import java.util.stream.Collectors;
 ///
 /// @param fresh the new certificate; empty if a member's is copied
 record CertificateRepairPlan(HostRepairSteps shared, Optional<ClientIdentity> fresh)
-        implements WayOutPlan, Affecting {
+        implements WayOutPlan {
 
     static Optional<WayOut> offer(ClusterDiagnosis diagnosis) {
         var evidence = diagnosis.evidence();
