@@ -1,6 +1,6 @@
 package dev.pileus.command;
 
-import dev.pileus.model.change.Briefing;
+import dev.pileus.model.change.briefing.Briefing;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

@@ -1,9 +1,9 @@
 package dev.pileus.command;
 
 import dev.pileus.model.backup.job.BackupAge;
-import dev.pileus.model.change.PlanBriefings;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.briefing.PlanBriefings;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Remark;

@@ -5,7 +5,7 @@ import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.change.ResultBriefings;
+import dev.pileus.model.change.briefing.ResultBriefings;
 import dev.pileus.model.change.readback.ResultReport;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.live.Intervals;

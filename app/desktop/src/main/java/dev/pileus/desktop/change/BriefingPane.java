@@ -1,9 +1,9 @@
 package dev.pileus.desktop.change;
 
 import dev.pileus.desktop.theme.Widgets;
-import dev.pileus.model.change.Briefing;
-import dev.pileus.model.change.Briefing.Line;
 import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.change.briefing.Briefing;
+import dev.pileus.model.change.briefing.Briefing.Line;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

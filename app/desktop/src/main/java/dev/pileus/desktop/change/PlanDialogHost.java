@@ -2,10 +2,10 @@ package dev.pileus.desktop.change;
 
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.WindowNotice;
-import dev.pileus.model.change.Briefing;
 import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.FollowUp;
+import dev.pileus.model.change.briefing.Briefing;
 import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;

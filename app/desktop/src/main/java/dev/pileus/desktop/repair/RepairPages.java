@@ -9,7 +9,7 @@ import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.Form.Choice;
 import dev.pileus.desktop.wizards.Form.Option;
 import dev.pileus.model.change.Affected;
-import dev.pileus.model.change.Briefing;
+import dev.pileus.model.change.briefing.Briefing;
 import dev.pileus.model.repair.DatabaseRepair;
 import dev.pileus.model.repair.Diagnosis;
 import dev.pileus.model.repair.Diagnosis.Finding;

@@ -3,7 +3,7 @@ package dev.pileus.desktop.rolling;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.wizards.WizardWorkflow;
 import dev.pileus.desktop.wizards.WizardWorkflow.WizardError;
-import dev.pileus.model.change.Briefing;
+import dev.pileus.model.change.briefing.Briefing;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.hosts.HostAccess;

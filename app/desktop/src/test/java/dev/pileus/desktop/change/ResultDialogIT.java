@@ -10,7 +10,7 @@ import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.Recheck;
-import dev.pileus.model.change.ResultBriefings;
+import dev.pileus.model.change.briefing.ResultBriefings;
 import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.change.readback.ResultReport;
 import dev.pileus.model.cluster.ClusterImage;

@@ -22,8 +22,8 @@ public interface PlannedChange {
         return List.of();
     }
 
-    /// Returns what the plan does to users; does not block. [#cautions] and [#isDestructive]
-    /// follow from it.
+    /// Returns what the plan does to users; does not block. [#cautions] and [#isDestructive] follow
+    /// from it.
     ///
     /// @param image the current state, which adds what the plan does not hold, such as whether an
     ///   instance runs; it may lack the plan's subjects
@@ -54,7 +54,6 @@ public interface PlannedChange {
         return inherentEffects().stream()
                 .anyMatch(effect -> effect.kind() == Effect.Kind.DATA_LOST);
     }
-
 
     /// Returns the text of a check box that must be ticked before the plan can run, if any.
     default Optional<Phrase> acknowledgement() {

@@ -1,6 +1,5 @@
 package dev.pileus.model.planfile;
 
-import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet;
@@ -74,7 +73,6 @@ public record ReopenedPlan(
     public List<Remark> cautions() {
         return current.cautions();
     }
-
 
     @Override
     public boolean isDestructive() {

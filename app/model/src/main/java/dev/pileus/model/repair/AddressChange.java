@@ -58,7 +58,6 @@ public record AddressChange(
         return wanted.problem().map(problem -> new Remark(Tone.DANGER, problem)).stream().toList();
     }
 
-
     @Override
     public Optional<Phrase> acknowledgement() {
         return Optional.of(text("acknowledgement"));

@@ -30,7 +30,10 @@ class PlannedChangeTest {
     @Test
     void evenAPossibleLossMakesAPlanDestructiveAndNamesItsData() {
         var pool = DataIdentity.pool("fast");
-        var plan = plan(Effect.stopped(WEB), Effect.remains(Affected.of(pool)).destroying(List.of(pool)));
+        var plan =
+                plan(
+                        Effect.stopped(WEB),
+                        Effect.remains(Affected.of(pool)).destroying(List.of(pool)));
 
         assertThat(plan.isDestructive()).isTrue();
         assertThat(Effect.destroyedBy(plan.effects(ClusterImage.nothing()))).containsExactly(pool);
@@ -39,11 +42,15 @@ class PlannedChangeTest {
 
     private static PlannedChange plan(Effect... effects) {
         var none = Phrase.verbatim("");
-        var steps = Stream.of(effects).map(effect -> new StepPlan.Step("web", none, none, "", new Harmful(effect)));
+        var steps =
+                Stream.of(effects)
+                        .map(effect ->
+                                new StepPlan.Step("web", none, none, "", new Harmful(effect)));
         return new Sample("sample.", List.of(), steps.toList());
     }
 
-    private record Sample(String key, List<Object> arguments, List<Step> steps) implements StepPlan {}
+    private record Sample(String key, List<Object> arguments, List<Step> steps)
+            implements StepPlan {}
 
     private record Harmful(Effect effect) implements Task {
         @Override

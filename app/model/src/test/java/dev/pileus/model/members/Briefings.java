@@ -1,9 +1,9 @@
 package dev.pileus.model.members;
 
-import dev.pileus.model.change.Briefing;
-import dev.pileus.model.change.EffectTexts;
-import dev.pileus.model.change.PlanBriefings;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.briefing.Briefing;
+import dev.pileus.model.change.briefing.EffectTexts;
+import dev.pileus.model.change.briefing.PlanBriefings;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;

@@ -3,11 +3,11 @@ package dev.pileus.model.planfile;
 import static dev.pileus.model.planfile.SamplePlans.ENGLISH;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pileus.model.change.Briefing;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.Planner;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.change.briefing.Briefing;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.members.Briefings;

@@ -1,8 +1,8 @@
 package dev.pileus.model.backup.job;
 
-import dev.pileus.model.change.Effect;
 import dev.pileus.model.backup.restic.ResticLocation;
 import dev.pileus.model.change.DataIdentity;
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.text.Phrase;

@@ -3,7 +3,7 @@ package dev.pileus.model.instances.move;
 import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.Effect.Kind;
-import dev.pileus.model.change.EffectTexts;
+import dev.pileus.model.change.briefing.EffectTexts;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.start.Hazard;
 import dev.pileus.model.forecast.start.StartRisk;

@@ -1,9 +1,9 @@
 package dev.pileus.model.members.maintenance;
 
 import dev.pileus.model.change.Affected;
-import dev.pileus.model.change.Briefing;
-import dev.pileus.model.change.Briefing.Line;
 import dev.pileus.model.change.Effect;
+import dev.pileus.model.change.briefing.Briefing;
+import dev.pileus.model.change.briefing.Briefing.Line;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.model.forecast.maintenance.MemberVerdict.Answer;

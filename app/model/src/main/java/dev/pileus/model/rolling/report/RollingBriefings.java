@@ -2,9 +2,9 @@ package dev.pileus.model.rolling.report;
 
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.change.Affected;
-import dev.pileus.model.change.Briefing;
 import dev.pileus.model.change.Effect;
-import dev.pileus.model.change.PlanBriefings;
+import dev.pileus.model.change.briefing.Briefing;
+import dev.pileus.model.change.briefing.PlanBriefings;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.instances.move.RiskEffects;

@@ -1,7 +1,9 @@
-package dev.pileus.model.change;
+package dev.pileus.model.change.briefing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.change.Affected;
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;

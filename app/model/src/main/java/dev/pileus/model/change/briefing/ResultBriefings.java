@@ -1,7 +1,11 @@
-package dev.pileus.model.change;
+package dev.pileus.model.change.briefing;
 
-import dev.pileus.model.change.Briefing.Line;
+import dev.pileus.model.change.Affected;
+import dev.pileus.model.change.Effect;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet.State;
+import dev.pileus.model.change.Recheck;
+import dev.pileus.model.change.briefing.Briefing.Line;
 import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.text.Phrase;

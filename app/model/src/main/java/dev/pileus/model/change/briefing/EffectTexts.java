@@ -1,5 +1,7 @@
-package dev.pileus.model.change;
+package dev.pileus.model.change.briefing;
 
+import dev.pileus.model.change.Affected;
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;

@@ -1,5 +1,8 @@
-package dev.pileus.model.change;
+package dev.pileus.model.change.briefing;
 
+import dev.pileus.model.change.Effect;
+import dev.pileus.model.change.PlanSheet;
+import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
