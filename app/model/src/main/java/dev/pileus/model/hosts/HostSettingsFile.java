@@ -1,7 +1,6 @@
 package dev.pileus.model.hosts;
 
 import dev.pileus.api.Json;
-import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.files.JsonFile;
 import dev.pileus.model.files.JsonFormat;
 import dev.pileus.model.text.Phrase;
@@ -10,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
@@ -48,9 +48,10 @@ public record HostSettingsFile(Path file, String connection, List<String> addres
         try {
             new JsonFile<>(file, FORMAT).write(new Saved(VERSION, connection, addresses, settings));
         } catch (IOException failed) {
-            throw new RefusedException(
-                    Phrase.of(
-                            "services.file.unwritable", file.toString(), ErrorTexts.plain(failed)));
+            var why =
+                    Objects.requireNonNullElse(
+                            failed.getMessage(), failed.getClass().getSimpleName());
+            throw new RefusedException(Phrase.of("services.file.unwritable", file.toString(), why));
         }
     }
 
