@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.Planner;
+import dev.pileus.model.change.briefing.Briefings;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Peers;
 import dev.pileus.model.cluster.live.FreshImage;

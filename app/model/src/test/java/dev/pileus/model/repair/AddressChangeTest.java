@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Product;
 import dev.pileus.model.change.Outcome;
+import dev.pileus.model.change.briefing.Briefings;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
-import dev.pileus.model.members.Briefings;
 import dev.pileus.model.repair.RaftMembers.Holder;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.Planner;
+import dev.pileus.model.change.briefing.Briefings;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.state.OvnStates;
 import dev.pileus.model.forecast.EvacuationMode;
@@ -13,7 +14,6 @@ import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.model.health.checks.HealthChecks;
 import dev.pileus.model.health.survey.HealthSurvey;
 import dev.pileus.model.hosts.services.ServiceAnswer.State;
-import dev.pileus.model.members.Briefings;
 import dev.pileus.model.members.MemberRequest;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;

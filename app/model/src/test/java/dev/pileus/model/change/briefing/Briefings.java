@@ -1,9 +1,6 @@
-package dev.pileus.model.members;
+package dev.pileus.model.change.briefing;
 
 import dev.pileus.model.change.PlannedChange;
-import dev.pileus.model.change.briefing.Briefing;
-import dev.pileus.model.change.briefing.EffectTexts;
-import dev.pileus.model.change.briefing.PlanBriefings;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
