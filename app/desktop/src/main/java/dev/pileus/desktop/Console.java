@@ -30,7 +30,7 @@ import dev.pileus.desktop.theme.Theme;
 import dev.pileus.desktop.views.ClusterViews;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.SandboxProgram;
-import dev.pileus.model.forecast.scriptlet.ScriptletGuard;
+import dev.pileus.model.forecast.placement.ScriptletGuard;
 import dev.pileus.model.join.cloud.LookupSource;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Phrase;

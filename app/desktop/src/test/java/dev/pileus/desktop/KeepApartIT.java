@@ -7,7 +7,7 @@ import dev.pileus.desktop.base.FxThread;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.state.ApartRules;
-import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
+import dev.pileus.model.forecast.placement.ScriptletSetup;
 import dev.pileus.model.settings.placement.ScriptletExample;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.RealCluster;

@@ -7,7 +7,7 @@ import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.theme.Theme;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.connections.Opening;
-import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
+import dev.pileus.model.forecast.placement.ScriptletSetup;
 import dev.pileus.model.text.Language;
 import dev.pileus.testkit.Slow;
 import java.nio.file.Path;

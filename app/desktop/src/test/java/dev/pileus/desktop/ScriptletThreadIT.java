@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.model.cluster.Entity;
-import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
+import dev.pileus.model.forecast.placement.ScriptletSetup;
 import dev.pileus.model.settings.placement.ScriptletProblem;
 import dev.pileus.testkit.Slow;
 import java.nio.file.Path;

@@ -18,7 +18,7 @@ import dev.pileus.model.change.OperationWatch;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.Task;
-import dev.pileus.model.forecast.scriptlet.ScriptletGuard;
+import dev.pileus.model.forecast.placement.ScriptletGuard;
 
 /// Keeps the running of plans in the runner, and the wait for operations in one class.
 @AnalyzeClasses(packages = "dev.pileus", importOptions = ImportOption.DoNotIncludeTests.class)

@@ -10,7 +10,7 @@ import dev.pileus.model.change.Planner;
 import dev.pileus.model.change.Sequel;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Subject;
-import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
+import dev.pileus.model.forecast.placement.ScriptletSetup;
 import dev.pileus.model.instances.InstanceRequest;
 import dev.pileus.model.members.MemberRequest;
 import dev.pileus.model.planfile.RequestKinds;

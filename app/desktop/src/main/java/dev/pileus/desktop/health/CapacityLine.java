@@ -2,8 +2,8 @@ package dev.pileus.desktop.health;
 
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.ties.RootDisks;
-import dev.pileus.model.forecast.InstancePrediction;
 import dev.pileus.model.forecast.Quorum;
+import dev.pileus.model.forecast.placement.InstancePrediction;
 import dev.pileus.model.health.capacity.CapacityRow;
 import dev.pileus.model.health.capacity.Headroom;
 import dev.pileus.model.text.Phrase;

@@ -11,7 +11,7 @@ import dev.pileus.desktop.shell.Shell;
 import dev.pileus.model.change.Right;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
+import dev.pileus.model.forecast.placement.ScriptletSetup;
 import dev.pileus.model.members.tokens.ExpectedMember;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;

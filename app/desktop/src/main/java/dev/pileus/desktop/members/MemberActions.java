@@ -12,7 +12,7 @@ import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.cluster.state.OwnWork;
 import dev.pileus.model.forecast.Doubt;
-import dev.pileus.model.forecast.InstancePrediction;
+import dev.pileus.model.forecast.placement.InstancePrediction;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.List;

@@ -9,7 +9,7 @@ import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
+import dev.pileus.model.forecast.placement.ScriptletSetup;
 import dev.pileus.model.settings.SettingsRequest;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;

@@ -10,7 +10,7 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.ties.RootDisks;
 import dev.pileus.model.forecast.Destination;
-import dev.pileus.model.forecast.InstanceForecast;
+import dev.pileus.model.forecast.maintenance.InstanceForecast;
 import dev.pileus.model.text.Remark;
 import java.util.Optional;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package dev.pileus.model.members;
 
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.forecast.Caution;
+import dev.pileus.model.forecast.maintenance.Caution;
 import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
 import dev.pileus.model.forecast.status.CautionTexts;
 import dev.pileus.model.text.Phrase;

@@ -2,8 +2,8 @@ package dev.pileus.model.members;
 
 import dev.pileus.client.Failure;
 import dev.pileus.model.change.expected.InstanceResult;
-import dev.pileus.model.forecast.InstanceForecast;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
+import dev.pileus.model.forecast.maintenance.InstanceForecast;
 import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
 import dev.pileus.model.forecast.maintenance.RestoreForecast;
 import dev.pileus.model.forecast.status.InstanceTexts;

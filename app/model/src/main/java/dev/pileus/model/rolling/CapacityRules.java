@@ -1,10 +1,10 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.forecast.Caution;
 import dev.pileus.model.forecast.Destination;
 import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.UserImpact;
+import dev.pileus.model.forecast.maintenance.Caution;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.JointEvacuation;
 import dev.pileus.model.forecast.maintenance.MaintenanceForecast;

@@ -1,8 +1,8 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.forecast.Caution;
 import dev.pileus.model.forecast.Doubt;
+import dev.pileus.model.forecast.maintenance.Caution;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -8,7 +8,7 @@ import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.live.FreshImage;
-import dev.pileus.model.forecast.Destination.Obstacle;
+import dev.pileus.model.forecast.maintenance.Obstacle;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.status.CautionTexts;
 import dev.pileus.model.text.Language;

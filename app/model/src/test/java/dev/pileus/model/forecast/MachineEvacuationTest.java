@@ -2,6 +2,7 @@ package dev.pileus.model.forecast;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.forecast.maintenance.Caution;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.RestoreForecast;
 import org.junit.jupiter.api.Test;

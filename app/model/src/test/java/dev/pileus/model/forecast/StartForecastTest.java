@@ -13,6 +13,7 @@ import dev.pileus.model.cluster.state.Availability.State;
 import dev.pileus.model.cluster.state.MeasuredUsage;
 import dev.pileus.model.cluster.state.StoredBackups;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
+import dev.pileus.model.forecast.maintenance.InstanceForecast;
 import dev.pileus.model.forecast.maintenance.JointEvacuation;
 import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.model.forecast.maintenance.RestoreForecast;

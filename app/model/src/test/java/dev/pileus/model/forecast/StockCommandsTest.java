@@ -3,6 +3,7 @@ package dev.pileus.model.forecast;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
+import dev.pileus.model.forecast.maintenance.PlanStep;
 import dev.pileus.model.forecast.maintenance.RestoreForecast;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

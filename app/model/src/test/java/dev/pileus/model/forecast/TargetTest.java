@@ -12,6 +12,8 @@ import dev.pileus.model.forecast.Destination.NotPredictable;
 import dev.pileus.model.forecast.Destination.Obstruction;
 import dev.pileus.model.forecast.Destination.OneOf;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
+import dev.pileus.model.forecast.maintenance.InstanceForecast;
+import dev.pileus.model.forecast.maintenance.Obstacle;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -193,7 +195,7 @@ class TargetTest {
                 .containsExactly(
                         new NoMemberFits(List.of(new Misfit("m2", Obstruction.UPGRADING, ""))));
         assertThat(EvacuationForecast.of(scene.image(), "m2", EvacuationMode.AUTOMATIC).obstacles())
-                .contains(new Destination.Obstacle.Upgrading("m2"));
+                .contains(new Obstacle.Upgrading("m2"));
     }
 
     @Test

@@ -6,7 +6,7 @@ import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.settings.SettingsEditor;
 import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.cluster.server.Capabilities;
-import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
+import dev.pileus.model.forecast.placement.ScriptletSetup;
 import dev.pileus.model.settings.placement.ScriptletExample;
 import dev.pileus.model.settings.placement.ScriptletProblem;
 import dev.pileus.model.settings.placement.TrialCase;

@@ -1,7 +1,6 @@
 package dev.pileus.model.forecast.maintenance;
 
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.forecast.Destination.Obstacle;
 import dev.pileus.model.forecast.Doubt;
 import java.util.List;
 

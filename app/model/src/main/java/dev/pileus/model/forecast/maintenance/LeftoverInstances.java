@@ -5,7 +5,6 @@ import dev.pileus.api.Instance;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
-import dev.pileus.model.forecast.Underway;
 import java.util.List;
 import java.util.stream.Collectors;
 

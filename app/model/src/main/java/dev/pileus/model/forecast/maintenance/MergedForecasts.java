@@ -2,8 +2,7 @@ package dev.pileus.model.forecast.maintenance;
 
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.forecast.Destination;
-import dev.pileus.model.forecast.InstanceForecast;
-import dev.pileus.model.forecast.scriptlet.Uncertainty;
+import dev.pileus.model.forecast.placement.Uncertainty;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -3,7 +3,6 @@ package dev.pileus.model.forecast.maintenance;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.forecast.Destination.Obstacle;
 import dev.pileus.model.forecast.Quorum;
 import java.util.List;
 import java.util.Map;

@@ -8,7 +8,6 @@ import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.state.ApartRules;
 import dev.pileus.model.cluster.state.ApartRules.Rule;
 import dev.pileus.model.cluster.state.PlacementGroups;
-import dev.pileus.model.forecast.InstanceForecast;
 import dev.pileus.model.forecast.UserImpact;
 import dev.pileus.model.forecast.maintenance.RestoreForecast.ReturnForecast;
 import dev.pileus.model.forecast.start.Hazard;

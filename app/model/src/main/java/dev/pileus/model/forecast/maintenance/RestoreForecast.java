@@ -2,9 +2,6 @@ package dev.pileus.model.forecast.maintenance;
 
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.forecast.Caution;
-import dev.pileus.model.forecast.Destination.Obstacle;
-import dev.pileus.model.forecast.PlanStep;
 import dev.pileus.model.forecast.Quorum.MemberCount;
 import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.ServerRules;

@@ -7,7 +7,7 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.state.MeasuredUsage;
 import dev.pileus.model.cluster.state.MemberMemory;
 import dev.pileus.model.cluster.state.MemoryReading.Source;
-import dev.pileus.model.forecast.InstancePrediction;
+import dev.pileus.model.forecast.placement.InstancePrediction;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.pileus.model.forecast.status;
 
 import dev.pileus.model.cluster.live.LinkTexts;
-import dev.pileus.model.forecast.Caution;
-import dev.pileus.model.forecast.Destination.Obstacle;
-import dev.pileus.model.forecast.scriptlet.ScriptletTexts;
+import dev.pileus.model.forecast.maintenance.Caution;
+import dev.pileus.model.forecast.maintenance.Obstacle;
+import dev.pileus.model.forecast.placement.ScriptletTexts;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

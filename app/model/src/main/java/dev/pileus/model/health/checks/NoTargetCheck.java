@@ -2,8 +2,8 @@ package dev.pileus.model.health.checks;
 
 import dev.pileus.api.Instance;
 import dev.pileus.model.cluster.UnreadPart.Part;
-import dev.pileus.model.forecast.EligibleMembers;
-import dev.pileus.model.forecast.InstancePrediction;
+import dev.pileus.model.forecast.placement.EligibleMembers;
+import dev.pileus.model.forecast.placement.InstancePrediction;
 import dev.pileus.model.health.Severity;
 import dev.pileus.model.text.Phrase;
 import java.util.List;

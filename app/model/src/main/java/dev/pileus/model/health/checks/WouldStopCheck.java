@@ -2,8 +2,8 @@ package dev.pileus.model.health.checks;
 
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.UnreadPart.Part;
-import dev.pileus.model.forecast.InstancePrediction;
 import dev.pileus.model.forecast.Reason;
+import dev.pileus.model.forecast.placement.InstancePrediction;
 import dev.pileus.model.forecast.status.MobilityTexts;
 import dev.pileus.model.health.Severity;
 import dev.pileus.model.text.Phrase;

@@ -7,7 +7,7 @@ import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.state.ApartRules;
 import dev.pileus.model.cluster.state.ApartRules.Break;
 import dev.pileus.model.cluster.state.PlacementGroups;
-import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
+import dev.pileus.model.forecast.placement.ScriptletSetup;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

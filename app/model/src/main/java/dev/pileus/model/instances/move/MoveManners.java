@@ -7,7 +7,7 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.state.ShutdownLimit;
-import dev.pileus.model.forecast.InstancePrediction;
+import dev.pileus.model.forecast.placement.InstancePrediction;
 import dev.pileus.model.instances.move.InstanceMove.Manner;
 import dev.pileus.model.instances.move.InstanceMove.Move;
 import java.util.Optional;

@@ -2,10 +2,10 @@ package dev.pileus.model.instances.move;
 
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.forecast.SinglePlacement;
-import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
-import dev.pileus.model.forecast.scriptlet.ScriptletTexts;
-import dev.pileus.model.forecast.scriptlet.ScriptletVerdict;
+import dev.pileus.model.forecast.placement.ScriptletSetup;
+import dev.pileus.model.forecast.placement.ScriptletTexts;
+import dev.pileus.model.forecast.placement.ScriptletVerdict;
+import dev.pileus.model.forecast.placement.SinglePlacement;
 import dev.pileus.model.forecast.status.InstanceTexts;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;

@@ -1,8 +1,8 @@
 package dev.pileus.model.instances.move;
 
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.forecast.InstancePrediction;
 import dev.pileus.model.forecast.Reason;
+import dev.pileus.model.forecast.placement.InstancePrediction;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

@@ -1,9 +1,9 @@
 package dev.pileus.model.settings.placement;
 
 import dev.pileus.model.forecast.Destination;
-import dev.pileus.model.forecast.PlacementPrediction;
-import dev.pileus.model.forecast.scriptlet.ScriptletResult;
-import dev.pileus.model.forecast.scriptlet.ScriptletTexts;
+import dev.pileus.model.forecast.placement.PlacementPrediction;
+import dev.pileus.model.forecast.placement.ScriptletResult;
+import dev.pileus.model.forecast.placement.ScriptletTexts;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

@@ -1,9 +1,9 @@
 package dev.pileus.model.settings.placement;
 
 import dev.pileus.model.cluster.server.Capabilities;
-import dev.pileus.model.forecast.scriptlet.ScriptletGuard;
-import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
-import dev.pileus.model.forecast.scriptlet.ScriptletTexts;
+import dev.pileus.model.forecast.placement.ScriptletGuard;
+import dev.pileus.model.forecast.placement.ScriptletSetup;
+import dev.pileus.model.forecast.placement.ScriptletTexts;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.scriptlet.PlacementScriptlet;
 import dev.pileus.scriptlet.ScriptletException;

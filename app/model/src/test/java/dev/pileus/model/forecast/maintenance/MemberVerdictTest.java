@@ -6,8 +6,6 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Trouble;
-import dev.pileus.model.forecast.Caution;
-import dev.pileus.model.forecast.Destination.Obstacle;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;

@@ -6,7 +6,6 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Trouble;
-import dev.pileus.model.forecast.Destination.Obstacle;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.forecast.RestoreMode;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.StorageVolume;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.forecast.Destination.Obstacle;
 import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;

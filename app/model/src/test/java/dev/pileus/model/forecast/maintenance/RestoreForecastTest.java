@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.StatusCode;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.forecast.Caution;
-import dev.pileus.model.forecast.Destination.Obstacle;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.Quorum.MemberCount;

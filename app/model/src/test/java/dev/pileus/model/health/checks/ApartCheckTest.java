@@ -6,7 +6,7 @@ import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.cluster.state.ApartRules;
 import dev.pileus.model.cluster.state.PlacementGroups;
 import dev.pileus.model.forecast.Guest;
-import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
+import dev.pileus.model.forecast.placement.ScriptletSetup;
 import dev.pileus.model.health.HealthScene;
 import org.junit.jupiter.api.Test;
 

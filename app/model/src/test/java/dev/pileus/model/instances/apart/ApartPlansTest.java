@@ -22,7 +22,7 @@ import dev.pileus.model.forecast.FailureImpact;
 import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
-import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
+import dev.pileus.model.forecast.placement.ScriptletSetup;
 import dev.pileus.model.forecast.status.WhatIf;
 import dev.pileus.model.instances.InstanceCreation;
 import dev.pileus.model.instances.InstanceRequest;

@@ -12,7 +12,7 @@ import dev.pileus.model.cluster.MemberImage.MemberLoad;
 import dev.pileus.model.cluster.MemberReport;
 import dev.pileus.model.cluster.MemberReport.PackedJson;
 import dev.pileus.model.forecast.Scene;
-import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
+import dev.pileus.model.forecast.placement.ScriptletSetup;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import java.time.Clock;

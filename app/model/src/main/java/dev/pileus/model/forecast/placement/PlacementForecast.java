@@ -1,4 +1,4 @@
-package dev.pileus.model.forecast;
+package dev.pileus.model.forecast.placement;
 
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Flags;
@@ -10,8 +10,11 @@ import dev.pileus.api.UpgradeWait;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.state.OperationKind;
+import dev.pileus.model.forecast.Destination;
 import dev.pileus.model.forecast.Destination.Misfit;
 import dev.pileus.model.forecast.Destination.Obstruction;
+import dev.pileus.model.forecast.ProcessorArchitectures;
+import dev.pileus.model.forecast.ServerRules;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;

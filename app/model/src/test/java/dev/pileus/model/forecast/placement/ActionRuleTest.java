@@ -1,16 +1,21 @@
-package dev.pileus.model.forecast;
+package dev.pileus.model.forecast.placement;
 
-import static dev.pileus.model.forecast.ActionRule.EvacuationAction.FORCE_STOP;
-import static dev.pileus.model.forecast.ActionRule.EvacuationAction.LIVE_MIGRATE;
-import static dev.pileus.model.forecast.ActionRule.EvacuationAction.MIGRATE;
-import static dev.pileus.model.forecast.ActionRule.EvacuationAction.STOP;
 import static dev.pileus.model.forecast.Guest.running;
 import static dev.pileus.model.forecast.Guest.stopped;
+import static dev.pileus.model.forecast.placement.ActionRule.EvacuationAction.FORCE_STOP;
+import static dev.pileus.model.forecast.placement.ActionRule.EvacuationAction.LIVE_MIGRATE;
+import static dev.pileus.model.forecast.placement.ActionRule.EvacuationAction.MIGRATE;
+import static dev.pileus.model.forecast.placement.ActionRule.EvacuationAction.STOP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import dev.pileus.model.forecast.ActionRule.EvacuationAction;
+import dev.pileus.model.forecast.EvacuationMode;
+import dev.pileus.model.forecast.Guest;
+import dev.pileus.model.forecast.Reason;
 import dev.pileus.model.forecast.Reason.Tie;
+import dev.pileus.model.forecast.Scene;
+import dev.pileus.model.forecast.Software;
+import dev.pileus.model.forecast.placement.ActionRule.EvacuationAction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,14 +1,13 @@
-package dev.pileus.model.forecast;
+package dev.pileus.model.forecast.placement;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
 import dev.pileus.api.NewInstance;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
-import dev.pileus.model.forecast.PlacementForecast.Eligibility;
-import dev.pileus.model.forecast.scriptlet.PlacementRequests;
-import dev.pileus.model.forecast.scriptlet.ScriptletSession;
-import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
+import dev.pileus.model.forecast.Destination;
+import dev.pileus.model.forecast.ServerRules;
+import dev.pileus.model.forecast.placement.PlacementForecast.Eligibility;
 import dev.pileus.scriptlet.PlacementRequest;
 import java.util.HashMap;
 import java.util.List;

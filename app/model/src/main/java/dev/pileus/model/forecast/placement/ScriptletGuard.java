@@ -1,4 +1,4 @@
-package dev.pileus.model.forecast.scriptlet;
+package dev.pileus.model.forecast.placement;
 
 /// Marks threads that must stay responsive, since a scriptlet can run for most of a second.
 public final class ScriptletGuard {

@@ -1,4 +1,4 @@
-package dev.pileus.model.forecast.scriptlet;
+package dev.pileus.model.forecast.placement;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSource;

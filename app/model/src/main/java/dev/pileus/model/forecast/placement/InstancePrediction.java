@@ -1,4 +1,4 @@
-package dev.pileus.model.forecast;
+package dev.pileus.model.forecast.placement;
 
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
@@ -8,7 +8,9 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.ties.RootDisks;
-import dev.pileus.model.forecast.scriptlet.ScriptletSetup;
+import dev.pileus.model.forecast.Destination;
+import dev.pileus.model.forecast.EvacuationMode;
+import dev.pileus.model.forecast.Reason;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,8 @@
-package dev.pileus.model.forecast;
+package dev.pileus.model.forecast.maintenance;
 
 import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.forecast.EvacuationMode;
+import dev.pileus.model.forecast.RestoreMode;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 

@@ -1,4 +1,4 @@
-package dev.pileus.model.forecast.scriptlet;
+package dev.pileus.model.forecast.placement;
 
 /// Why the member that a scriptlet chooses is not certain.
 public enum Uncertainty {

@@ -1,4 +1,4 @@
-package dev.pileus.model.forecast;
+package dev.pileus.model.forecast.placement;
 
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
@@ -7,6 +7,9 @@ import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.server.Capabilities;
+import dev.pileus.model.forecast.EvacuationMode;
+import dev.pileus.model.forecast.Reason;
+import dev.pileus.model.forecast.ServerRules;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

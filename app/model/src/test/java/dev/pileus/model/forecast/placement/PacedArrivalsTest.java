@@ -1,4 +1,4 @@
-package dev.pileus.model.forecast;
+package dev.pileus.model.forecast.placement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.pileus.model.forecast.scriptlet;
+package dev.pileus.model.forecast.placement;
 
 /// The outcome of one simulated run of a placement scriptlet.
 public sealed interface ScriptletResult {

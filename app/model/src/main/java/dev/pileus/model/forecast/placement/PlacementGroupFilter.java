@@ -1,4 +1,4 @@
-package dev.pileus.model.forecast;
+package dev.pileus.model.forecast.placement;
 
 import dev.pileus.api.Instance;
 import dev.pileus.model.cluster.ClusterImage;

@@ -1,10 +1,11 @@
-package dev.pileus.model.forecast;
+package dev.pileus.model.forecast.placement;
 
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Instance;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.state.PlacementGroups;
+import dev.pileus.model.forecast.ServerRules;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
-package dev.pileus.model.forecast;
+package dev.pileus.model.forecast.placement;
 
-import dev.pileus.model.forecast.scriptlet.ScriptletVerdict;
+import dev.pileus.model.forecast.Destination;
 import java.util.Optional;
 
 /// The predicted target member of one instance.

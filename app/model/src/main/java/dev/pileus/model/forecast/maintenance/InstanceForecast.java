@@ -1,9 +1,12 @@
-package dev.pileus.model.forecast;
+package dev.pileus.model.forecast.maintenance;
 
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.forecast.ActionRule.EvacuationAction;
-import dev.pileus.model.forecast.scriptlet.ScriptletVerdict;
-import dev.pileus.model.forecast.scriptlet.Uncertainty;
+import dev.pileus.model.forecast.Destination;
+import dev.pileus.model.forecast.Reason;
+import dev.pileus.model.forecast.UserImpact;
+import dev.pileus.model.forecast.placement.ActionRule.EvacuationAction;
+import dev.pileus.model.forecast.placement.ScriptletVerdict;
+import dev.pileus.model.forecast.placement.Uncertainty;
 import java.util.Optional;
 
 /// What an evacuation does with one instance.

@@ -1,18 +1,13 @@
-package dev.pileus.model.forecast;
+package dev.pileus.model.forecast.placement;
 
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Instance;
-import dev.pileus.model.forecast.PlacementForecast.Eligibility;
-import dev.pileus.model.forecast.scriptlet.Circumstances;
-import dev.pileus.model.forecast.scriptlet.Circumstances.Order;
-import dev.pileus.model.forecast.scriptlet.PlacementRequests;
-import dev.pileus.model.forecast.scriptlet.PredictedMoves;
-import dev.pileus.model.forecast.scriptlet.ScriptletResult;
-import dev.pileus.model.forecast.scriptlet.ScriptletSession;
-import dev.pileus.model.forecast.scriptlet.ScriptletSession.Basis;
-import dev.pileus.model.forecast.scriptlet.ScriptletSession.Run;
-import dev.pileus.model.forecast.scriptlet.ScriptletVerdict;
-import dev.pileus.model.forecast.scriptlet.Uncertainty;
+import dev.pileus.model.forecast.Destination;
+import dev.pileus.model.forecast.ServerRules;
+import dev.pileus.model.forecast.placement.Circumstances.Order;
+import dev.pileus.model.forecast.placement.PlacementForecast.Eligibility;
+import dev.pileus.model.forecast.placement.ScriptletSession.Basis;
+import dev.pileus.model.forecast.placement.ScriptletSession.Run;
 import dev.pileus.scriptlet.PlacementRequest;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,4 +1,4 @@
-package dev.pileus.model.forecast;
+package dev.pileus.model.forecast.maintenance;
 
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.cluster.ClusterImage;

@@ -1,10 +1,12 @@
-package dev.pileus.model.forecast;
+package dev.pileus.model.forecast.maintenance;
 
 import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.forecast.Destination;
+import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.Quorum.QuorumForecast;
 import dev.pileus.model.forecast.ServerRules.NoTargetRule;
-import dev.pileus.model.forecast.scriptlet.ScriptletResult;
-import dev.pileus.model.forecast.scriptlet.Uncertainty;
+import dev.pileus.model.forecast.placement.ScriptletResult;
+import dev.pileus.model.forecast.placement.Uncertainty;
 import java.util.List;
 import java.util.Optional;
 
@@ -138,7 +140,7 @@ public sealed interface Caution {
         }
     }
 
-    /// With [RestoreMode#SKIP], these evacuated instances stay on their current members.
+    /// With `RestoreMode#SKIP`, these evacuated instances stay on their current members.
     record StayAway(List<InstanceKey> instances) implements Caution {
         public StayAway {
             instances = List.copyOf(instances);

@@ -1,4 +1,4 @@
-package dev.pileus.model.forecast.scriptlet;
+package dev.pileus.model.forecast.placement;
 
 /// One possible state of the cluster at the moment when the server runs a placement scriptlet.
 ///
