@@ -1,8 +1,5 @@
 package dev.pileus.model.forecast;
 
-import dev.pileus.api.MemberStatus;
-import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.cluster.Trouble;
 import java.util.List;
 
 /// Where an instance is after the evacuation.

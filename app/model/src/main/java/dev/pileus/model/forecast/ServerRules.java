@@ -79,7 +79,7 @@ public record ServerRules(
 
     /// Returns whether the server sorts the candidate members instead of scanning for the least
     /// loaded. Incus introduced this together with failing when there is no candidate.
-    boolean sortsCandidates() {
+    public boolean sortsCandidates() {
         return noTarget != NoTargetRule.SKIPS;
     }
 

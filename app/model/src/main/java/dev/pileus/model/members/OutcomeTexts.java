@@ -19,12 +19,12 @@ import java.util.stream.Stream;
 
 /// Formats the result of an evacuation or restore: what was done, what was not, and what to do
 /// next.
-public final class OutcomeTexts {
+final class OutcomeTexts {
 
     private OutcomeTexts() {}
 
     /// Returns the headline, followed by how the instances differ from the plan.
-    public static List<Remark> of(MaintenanceResult result) {
+    static List<Remark> of(MaintenanceResult result) {
         var headline = headline(result);
         var more =
                 differences(result).stream()
@@ -85,7 +85,7 @@ public final class OutcomeTexts {
                         Phrase.of("plan.result.missing.detail"));
     }
 
-    public static Remark headline(MaintenanceResult result) {
+    static Remark headline(MaintenanceResult result) {
         var member = result.forecast().member();
         return switch (result.ending()) {
             case Ending.Done() -> done(result);

@@ -23,7 +23,7 @@ public record InstanceForecast(
         UserImpact meanwhile,
         Optional<ScriptletVerdict> scriptlet) {
     /// Creates the forecast for an instance that no scriptlet places.
-    public InstanceForecast(
+    InstanceForecast(
             String project,
             String instance,
             boolean running,
@@ -45,7 +45,7 @@ public record InstanceForecast(
                 : !destination.targets().isEmpty();
     }
 
-    public InstanceForecast deleted() {
+    InstanceForecast deleted() {
         return new InstanceForecast(
                 project,
                 instance,
@@ -56,30 +56,30 @@ public record InstanceForecast(
                 UserImpact.DELETED);
     }
 
-    public InstanceForecast goingTo(Destination destination) {
+    InstanceForecast goingTo(Destination destination) {
         return new InstanceForecast(
                 project, instance, running, action, why, destination, meanwhile, scriptlet);
     }
 
-    public InstanceForecast with(UserImpact impact) {
+    InstanceForecast with(UserImpact impact) {
         return impact == meanwhile
                 ? this
                 : new InstanceForecast(
                         project, instance, running, action, why, destination, impact, scriptlet);
     }
 
-    public InstanceForecast judged(Optional<ScriptletVerdict> verdict) {
+    InstanceForecast judged(Optional<ScriptletVerdict> verdict) {
         return new InstanceForecast(
                 project, instance, running, action, why, destination, meanwhile, verdict);
     }
 
-    public InstanceForecast doubted(Uncertainty doubt) {
+    InstanceForecast doubted(Uncertainty doubt) {
         return judged(scriptlet.map(verdict -> verdict.doubted(doubt)));
     }
 
     /// Returns a copy with an unpredictable destination, because the placement scriptlet may move
     /// the instance anywhere, or not at all.
-    public InstanceForecast unpredictable() {
+    InstanceForecast unpredictable() {
         return new InstanceForecast(
                 project,
                 instance,

@@ -1,12 +1,12 @@
 package dev.pileus.model.forecast.maintenance;
 
-import dev.pileus.model.forecast.Doubt;
-import dev.pileus.model.forecast.EvacuationMode;
-import dev.pileus.model.forecast.RestoreMode;
-import dev.pileus.model.forecast.Quorum;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Trouble;
+import dev.pileus.model.forecast.Doubt;
+import dev.pileus.model.forecast.EvacuationMode;
+import dev.pileus.model.forecast.Quorum;
+import dev.pileus.model.forecast.RestoreMode;
 import java.util.List;
 
 /// Why a plan cannot run.
@@ -21,8 +21,8 @@ public sealed interface Obstacle {
     /// The member is offline, but has to execute the request itself.
     record MemberOffline(String member) implements Obstacle {}
 
-    /// The member has been upgraded, and serves no requests until the other members are
-    /// upgraded too.
+    /// The member has been upgraded, and serves no requests until the other members are upgraded
+    /// too.
     record Upgrading(String member) implements Obstacle {}
 
     /// The console's access is limited to some projects, so it may not change members.
@@ -68,8 +68,8 @@ public sealed interface Obstacle {
     /// refuses to evacuate it.
     record VoterNeeded(Quorum quorum) implements Obstacle {}
 
-    /// These instances would crash this server's daemon: they have a disk with a host path, and
-    /// no `cluster.evacuate` value that makes the server skip the device check.
+    /// These instances would crash this server's daemon: they have a disk with a host path, and no
+    /// `cluster.evacuate` value that makes the server skip the device check.
     record DaemonWouldCrash(List<InstanceKey> instances) implements Obstacle {
         public DaemonWouldCrash {
             instances = List.copyOf(instances);

@@ -177,12 +177,12 @@ public record ReplicaStops(Rule rule, List<InstanceKey> stopping, List<Instance>
     }
 
     /// Returns whether every running replica stops, at once or in turn.
-    public boolean stopsAll() {
+    boolean stopsAll() {
         return serving.stream().map(InstanceKey::of).allMatch(stopping::contains);
     }
 
     /// Returns the statement that every running replica stops.
-    public StartRisk risk(String member) {
+    StartRisk risk(String member) {
         return StartRisk.ofReplicas(
                 serving.isEmpty() ? Hazard.REPLICAS_OUTAGE : Hazard.REPLICAS_TOGETHER,
                 rule.title(),

@@ -11,16 +11,16 @@ import java.util.List;
 
 /// Detects evacuations and restores in progress. Checks the operations too, because older servers
 /// report the member as Evacuated throughout.
-public final class Underway {
+final class Underway {
     private Underway() {}
 
-    public static boolean on(ClusterImage image, MemberImage member) {
+    static boolean on(ClusterImage image, MemberImage member) {
         return is(image, member, MemberStatus.EVACUATING, OperationKind.EVACUATING_MEMBER)
                 || is(image, member, MemberStatus.RESTORING, OperationKind.RESTORING_MEMBER);
     }
 
     /// Returns the names of the members that are being evacuated.
-    public static List<String> evacuating(ClusterImage image) {
+    static List<String> evacuating(ClusterImage image) {
         return image.members().stream()
                 .filter(member ->
                         is(image, member, MemberStatus.EVACUATING, OperationKind.EVACUATING_MEMBER))

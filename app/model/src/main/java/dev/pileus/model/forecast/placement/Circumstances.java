@@ -6,10 +6,10 @@ package dev.pileus.model.forecast.placement;
 /// @param evacuating whether that member is being evacuated, and so is no candidate
 /// @param lingering how many of the most recently moved instances the server still counts a second
 ///   time on their target members, as pending creations
-public record Circumstances(
+record Circumstances(
         String executing, boolean evacuating, PredictedMoves moves, int lingering, Order order) {
     /// The order in which the candidate members are passed to the placement scriptlet.
-    public enum Order {
+    enum Order {
         /// The candidates are in member list order; Incus up to 6.0.2 and LXD do not sort them.
         LISTED,
         /// The candidates with the fewest instances come first; ties are in member list order.
@@ -25,11 +25,11 @@ public record Circumstances(
         ROTATED
     }
 
-    public Circumstances in(Order other) {
+    Circumstances in(Order other) {
         return new Circumstances(executing, evacuating, moves, lingering, other);
     }
 
-    public Circumstances after(PredictedMoves other, int stillCounted) {
+    Circumstances after(PredictedMoves other, int stillCounted) {
         return new Circumstances(executing, evacuating, other, stillCounted, order);
     }
 }

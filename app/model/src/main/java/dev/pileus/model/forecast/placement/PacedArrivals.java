@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /// The members to which a server may send instances that it moves one by one, each to the member
 /// with the fewest. It counts a just migrated instance twice until the create operation expires, so
 /// its choice depends on the pace, and each later choice on that one. Not thread-safe.
-public final class PacedArrivals {
+final class PacedArrivals {
     /// The most instances that count twice. An operation lingers for five seconds (seen on Incus
     /// 6.0.4), and no more than this many small instances arrive in that time.
     public static final int LINGERING = 5;
@@ -52,14 +52,14 @@ public final class PacedArrivals {
     }
 
     /// Starts from the number of instances that each member has before the first move.
-    public PacedArrivals(ToIntFunction<String> initial) {
+    PacedArrivals(ToIntFunction<String> initial) {
         this.initial = initial;
     }
 
     /// Returns the possible targets of the next instance, the likeliest first, and counts it.
     ///
     /// @param fitting the eligible members, in the order in which the server breaks ties
-    public List<String> next(List<String> fitting, String likeliest) {
+    List<String> next(List<String> fitting, String likeliest) {
         var contenders = contenders(fitting);
         var possible = new LinkedHashSet<>(List.of(likeliest));
         if (courses.size() >= MOST_COURSES) {

@@ -12,11 +12,11 @@ import java.util.Objects;
 import java.util.Optional;
 
 /// Builds the `request` argument of a placement scriptlet as servers do.
-public final class PlacementRequests {
+final class PlacementRequests {
     private PlacementRequests() {}
 
     /// Returns the request for evacuating or moving an instance.
-    public static PlacementRequest of(PlacementRequest.Reason reason, Instance instance) {
+    static PlacementRequest of(PlacementRequest.Reason reason, Instance instance) {
         return new PlacementRequest(
                 reason,
                 instance.project(),
@@ -36,7 +36,7 @@ public final class PlacementRequests {
 
     /// Returns the scriptlet request for creating an instance, with its profiles applied; empty if
     /// one of the profiles is unknown.
-    public static Optional<PlacementRequest> ofNew(
+    static Optional<PlacementRequest> ofNew(
             ClusterImage image, String project, NewInstance instance) {
         var names = Objects.requireNonNullElse(instance.profiles(), List.of("default"));
         var home = image.definitions().home(project, "features.profiles");

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The instance moves that an evacuation forecast has assumed so far. Immutable; a longer sequence
 /// shares the shorter one that it extends.
-public final class PredictedMoves {
-    public static final PredictedMoves NONE = new PredictedMoves(null, null, Map.of(), 0);
+final class PredictedMoves {
+    static final PredictedMoves NONE = new PredictedMoves(null, null, Map.of(), 0);
 
     private final @Nullable PredictedMoves earlier;
     private final @Nullable Instance newest;
@@ -29,7 +29,7 @@ public final class PredictedMoves {
     }
 
     /// Returns these moves followed by the evacuation of an instance to a member.
-    public PredictedMoves then(Instance instance, String target) {
+    PredictedMoves then(Instance instance, String target) {
         var next = new HashMap<>(changes);
         next.merge(instance.location(), -1, Integer::sum);
         next.merge(target, 1, Integer::sum);
@@ -37,11 +37,11 @@ public final class PredictedMoves {
     }
 
     /// Returns the moves without the newest ones.
-    public PredictedMoves without(int count) {
+    PredictedMoves without(int count) {
         return count == 0 || earlier == null ? this : earlier.without(count - 1);
     }
 
-    public int size() {
+    int size() {
         return size;
     }
 

@@ -40,7 +40,7 @@ public final class ScriptletSession {
     private final ClusterIndex index;
 
     /// The inputs on which the result of a scriptlet run depends.
-    public enum Basis {
+    enum Basis {
         /// The scriptlet's choice of a target depends on the candidate members, and therefore
         /// perhaps on their order.
         MEMBERS,
@@ -55,9 +55,9 @@ public final class ScriptletSession {
     ///
     /// @param target where the server then puts the instance; empty if the run has failed or not
     ///   ended, or there is no member to take
-    public record Run(
+    record Run(
             ScriptletResult result, Optional<String> target, Set<Basis> basis, List<LogLine> log) {
-        public Run {
+        Run {
             basis = Set.copyOf(basis);
             log = List.copyOf(log);
         }
@@ -80,13 +80,13 @@ public final class ScriptletSession {
 
     /// Returns whether more than a quarter of the step budget is left, so that less likely cluster
     /// states can be simulated without starving the likeliest ones.
-    public boolean hasStepsToSpare() {
+    boolean hasStepsToSpare() {
         return stepsLeft() > setup.steps() / 4;
     }
 
     /// Returns the candidate members in the order in which the server would pass them to the
     /// scriptlet.
-    public List<ClusterMember> ordered(List<ClusterMember> eligible, Circumstances now) {
+    List<ClusterMember> ordered(List<ClusterMember> eligible, Circumstances now) {
         charge(2L * eligible.size());
         return new ImageClusterData(index, now).ordered(eligible);
     }
@@ -94,7 +94,7 @@ public final class ScriptletSession {
     /// Runs the scriptlet for one instance.
     ///
     /// @param eligible in the order of the member list
-    public Run run(PlacementRequest request, List<ClusterMember> eligible, Circumstances now) {
+    Run run(PlacementRequest request, List<ClusterMember> eligible, Circumstances now) {
         ScriptletGuard.assertAllowed();
         long before = stepsLeft();
         if (runs.isEmpty() || before <= 0) {

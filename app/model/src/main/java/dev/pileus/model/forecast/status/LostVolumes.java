@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /// Finds the custom volumes and buckets that only one member stores. They are read from the pools'
 /// `used_by`, whose URLs name that member as their target.
-public final class LostVolumes {
+final class LostVolumes {
     private static final int NAMED = 4;
     private static final Pattern URL =
             Pattern.compile(
@@ -19,7 +19,7 @@ public final class LostVolumes {
     private LostVolumes() {}
 
     /// Says which volumes are lost with the disks of some members; empty if there are none.
-    public static Optional<Phrase> describe(ClusterImage image, Collection<String> members) {
+    static Optional<Phrase> describe(ClusterImage image, Collection<String> members) {
         var names =
                 image.definitions().pools().stream()
                         .filter(pool -> !image.capabilities().storage().isShared(pool))

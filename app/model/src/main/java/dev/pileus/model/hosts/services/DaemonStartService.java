@@ -4,7 +4,6 @@ import dev.pileus.base.IpLiterals;
 import dev.pileus.base.Subnet;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Link;
-import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.cluster.state.Availability;
 import dev.pileus.model.cluster.state.MemberConfigs;
@@ -31,11 +30,6 @@ record DaemonStartService() implements HostService {
     @Override
     public String id() {
         return "daemonStart";
-    }
-
-    @Override
-    public UnreadPart.Part part() {
-        return UnreadPart.Part.SERVER;
     }
 
     @Override

@@ -2,7 +2,6 @@ package dev.pileus.model.hosts.services;
 
 import dev.pileus.api.Instance;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.hosts.services.ServiceAnswer.Fault;
 import dev.pileus.model.hosts.services.ServiceAnswer.State;
 import dev.pileus.model.text.Phrase;
@@ -34,11 +33,6 @@ record ForeignCephService() implements HostService {
     @Override
     public String id() {
         return "ceph";
-    }
-
-    @Override
-    public UnreadPart.Part part() {
-        return UnreadPart.Part.POOLS;
     }
 
     @Override

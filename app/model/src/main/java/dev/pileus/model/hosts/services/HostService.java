@@ -1,7 +1,6 @@
 package dev.pileus.model.hosts.services;
 
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.text.Phrase;
 import java.util.Collection;
 import java.util.Optional;
@@ -15,9 +14,6 @@ public interface HostService {
     default Phrase title() {
         return Phrase.of("services.title." + id());
     }
-
-    /// Returns the list in which the use of the service shows.
-    UnreadPart.Part part();
 
     /// Returns whether the service works without these members, from what the image holds. Empty if
     /// the cluster does not use it.

@@ -7,7 +7,6 @@ import dev.pileus.cloud.CloudException;
 import dev.pileus.cloud.Notice;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
-import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.hosts.services.ServiceAnswer.State;
 import dev.pileus.model.text.NoticeWords;
 import java.util.Collection;
@@ -21,11 +20,6 @@ public record ManagedCephService() implements HostService {
     @Override
     public String id() {
         return "managedCeph";
-    }
-
-    @Override
-    public UnreadPart.Part part() {
-        return UnreadPart.Part.POOLS;
     }
 
     @Override

@@ -2,7 +2,6 @@ package dev.pileus.model.hosts.services;
 
 import dev.pileus.base.ShellWords;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.hosts.services.ServiceAnswer.Fault;
 import dev.pileus.model.hosts.services.ServiceAnswer.State;
 import java.util.Collection;
@@ -19,11 +18,6 @@ record OtherService() implements HostService {
     @Override
     public String id() {
         return "other";
-    }
-
-    @Override
-    public UnreadPart.Part part() {
-        return UnreadPart.Part.POOLS;
     }
 
     @Override

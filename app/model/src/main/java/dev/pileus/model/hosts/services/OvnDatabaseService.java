@@ -4,7 +4,6 @@ import dev.pileus.client.HostAddress;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.ParallelReads;
-import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.cluster.state.OvnStates;
 import dev.pileus.model.hosts.services.ServiceAnswer.Fault;
 import dev.pileus.model.hosts.services.ServiceAnswer.State;
@@ -47,11 +46,6 @@ record OvnDatabaseService() implements HostService {
     @Override
     public String id() {
         return "ovnDatabases";
-    }
-
-    @Override
-    public UnreadPart.Part part() {
-        return UnreadPart.Part.NETWORKS;
     }
 
     @Override

@@ -1,7 +1,6 @@
 package dev.pileus.model.hosts.services;
 
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.cluster.state.OvnStates;
 import dev.pileus.model.hosts.services.ServiceAnswer.State;
 import java.util.Collection;
@@ -14,11 +13,6 @@ record OvnGatewayService() implements HostService {
     @Override
     public String id() {
         return "ovnGateways";
-    }
-
-    @Override
-    public UnreadPart.Part part() {
-        return UnreadPart.Part.NETWORKS;
     }
 
     /// The question to the databases also checks each `ovn-controller`. It is asked here if they

@@ -46,7 +46,7 @@ public record MaintenanceProgress(SequencedMap<InstanceKey, Stage> stages) {
     }
 
     /// Returns the number of instances that the server has finished processing.
-    public int done() {
+    int done() {
         return (int) stages.values().stream().filter(Stage.DONE::equals).count();
     }
 

@@ -148,7 +148,7 @@ public record MaintenanceRunner(
     }
 
     /// Reads once what has become of the instances, for a run that is not read back.
-    public MaintenanceResult check(Ending ending) {
+    MaintenanceResult check(Ending ending) {
         var server = context.server();
 
         if (ending instanceof Ending.NotBegun(var _, var _, Failure.Interrupted _)) {
