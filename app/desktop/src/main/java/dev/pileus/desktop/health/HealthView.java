@@ -139,19 +139,11 @@ final class HealthView {
     }
 
     void remedy(Finding finding) {
-        // The released steps of a remedy lack the diagnosis, so its label stands for it.
-        var label = finding.remedy().label();
         switch (finding.remedy().step()) {
-            case Remedy.Step.Show(var member) when label.equals(Phrase.of("outage.why")) ->
+            case Remedy.Step.DiagnoseMember(var member) ->
                     shell.actions().run(ClusterStatus.DIAGNOSE_MEMBER, member);
-            case Remedy.Step _ when label.equals(Phrase.of("outage.diagnose")) ->
-                    shell.actions().run(ClusterStatus.DIAGNOSE);
-            // The released pages of a remedy lack this view.
-            case Remedy.Step.Open _ when finding.code().name().equals("BACKUPS") ->
-                    shell.views().show(View.Place.BACKUPS);
-            case Remedy.Step.Open(var page)
-                    when page == Remedy.Page.MAP && finding.code().name().equals("APART") ->
-                    shell.actions().run("cluster.balance");
+            case Remedy.Step.Diagnose() -> shell.actions().run(ClusterStatus.DIAGNOSE);
+            case Remedy.Step.Balance() -> shell.actions().run("cluster.balance");
             case Remedy.Step.Propose(var request) -> commands.propose(request);
             case Remedy.Step.Show(var entity) -> EntitySource.show(entity, shell);
             case Remedy.Step.Open(var page) -> shell.views().show(place(page));
@@ -166,6 +158,7 @@ final class HealthView {
             case WARNINGS -> View.Place.WARNINGS;
             case SETTINGS -> View.Place.SETTINGS;
             case ROLLING -> View.Place.ROLLING;
+            case BACKUPS -> View.Place.BACKUPS;
         };
     }
 

@@ -11,7 +11,7 @@ import java.util.Locale;
 /// @param advice whole sentences that stand by themselves, also on the command line
 /// @param label the text of the link that takes the step
 public record Remedy(Phrase advice, Phrase label, Step step) {
-    /// The action behind a finding's link: propose a change, select an entity, or open a view.
+    /// The action behind a finding's link.
     public sealed interface Step {
         /// Opens the plan of a change that resolves the finding.
         record Propose(PlanRequest request) implements Step {}
@@ -20,6 +20,15 @@ public record Remedy(Phrase advice, Phrase label, Step step) {
         record Show(Entity entity) implements Step {}
 
         record Open(Page page) implements Step {}
+
+        /// Diagnoses the cluster's database.
+        record Diagnose() implements Step {}
+
+        /// Finds out why a member does not answer.
+        record DiagnoseMember(Entity.Member member) implements Step {}
+
+        /// Proposes moves that spread the instances.
+        record Balance() implements Step {}
     }
 
     /// The views that remedies lead to.
@@ -29,7 +38,8 @@ public record Remedy(Phrase advice, Phrase label, Step step) {
         CERTIFICATES,
         WARNINGS,
         SETTINGS,
-        ROLLING
+        ROLLING,
+        BACKUPS
     }
 
     public static Remedy propose(Phrase advice, Phrase label, PlanRequest request) {
@@ -44,10 +54,12 @@ public record Remedy(Phrase advice, Phrase label, Step step) {
         return show(advice, new Entity.Instance(instance.project(), instance.name()));
     }
 
-    /// Returns a remedy whose link the window leads to the diagnosis of a member.
+    /// Returns a remedy whose link leads to the diagnosis of a member.
     public static Remedy diagnose(Phrase advice, String member) {
         return new Remedy(
-                advice, Phrase.of("outage.why"), new Step.Show(new Entity.Member(member)));
+                advice,
+                Phrase.of("outage.why"),
+                new Step.DiagnoseMember(new Entity.Member(member)));
     }
 
     public static Remedy open(Phrase advice, Page page) {

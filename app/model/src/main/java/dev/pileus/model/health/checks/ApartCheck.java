@@ -44,7 +44,7 @@ final class ApartCheck implements HealthCheck {
                         ? new Remedy(
                                 Phrase.of("apart.health.advice"),
                                 Phrase.of("apart.health.balance"),
-                                new Remedy.Step.Open(Remedy.Page.MAP))
+                                new Remedy.Step.Balance())
                         : Remedy.open(Phrase.of("apart.health.full"), Remedy.Page.MEMBERS));
     }
 }

@@ -167,7 +167,6 @@ final class BackupsCheck implements HealthCheck {
         }
     }
 
-    /// The released pages lack the view of backups, which the window opens for this check's code.
     private static void report(
             CheckRun run,
             Severity severity,
@@ -183,6 +182,6 @@ final class BackupsCheck implements HealthCheck {
                 new Remedy(
                         Phrase.of(advice),
                         Phrase.of("backupjob.health.open"),
-                        new Remedy.Step.Open(Remedy.Page.MAP)));
+                        new Remedy.Step.Open(Remedy.Page.BACKUPS)));
     }
 }

@@ -1,7 +1,6 @@
 package dev.pileus.model.health.checks;
 
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.state.OutageFacts;
@@ -33,7 +32,7 @@ final class NoSpareVoteCheck implements HealthCheck {
                     LOST,
                     Phrase.of("health.vote.lost"),
                     Phrase.of("health.vote.missing", CheckRun.names(diagnosed)),
-                    diagnose(Phrase.of("health.vote.lost.advice"), diagnosed));
+                    diagnose(Phrase.of("health.vote.lost.advice")));
         } else if (quorum.state() == Quorum.State.LOST) {
             report(
                     run,
@@ -67,13 +66,8 @@ final class NoSpareVoteCheck implements HealthCheck {
         }
     }
 
-    private static Remedy diagnose(Phrase advice, List<String> down) {
-        return new Remedy(
-                advice,
-                Phrase.of("outage.diagnose"),
-                down.isEmpty()
-                        ? new Remedy.Step.Open(Remedy.Page.MAP)
-                        : new Remedy.Step.Show(new Entity.Member(down.getFirst())));
+    private static Remedy diagnose(Phrase advice) {
+        return new Remedy(advice, Phrase.of("outage.diagnose"), new Remedy.Step.Diagnose());
     }
 
     private static List<String> failing(ClusterImage image) {
@@ -103,6 +97,6 @@ final class NoSpareVoteCheck implements HealthCheck {
                                 quorum.online(),
                                 quorum.voters(),
                                 CheckRun.names(failing)),
-                planned ? OwnWorkFindings.waitForRun() : diagnose(advice, failing));
+                planned ? OwnWorkFindings.waitForRun() : diagnose(advice));
     }
 }

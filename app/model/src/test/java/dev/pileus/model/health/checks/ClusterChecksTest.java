@@ -6,6 +6,7 @@ import static dev.pileus.model.health.HealthScene.usage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Certificate;
+import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Reachability;
 import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.UnreadPart.Part;
@@ -58,6 +59,17 @@ class ClusterChecksTest {
         cluster.scene.status("Evacuated", "m1").status("Offline", "m2", "m3");
         assertThat(cluster.outcome(CheckCode.MEMBER_OFFLINE)).isEqualTo("error cluster");
         assertThat(cluster.outcome(CheckCode.NO_SPARE_VOTE)).isEqualTo("unchecked");
+    }
+
+    @Test
+    void leadsFromAnOutageToItsDiagnosis() {
+        cluster.scene.status("Offline", "m3");
+        assertThat(cluster.finding(CheckCode.MEMBER_OFFLINE).remedy().step())
+                .isEqualTo(new Remedy.Step.DiagnoseMember(new Entity.Member("m3")));
+
+        cluster.scene.interrupted(new Trouble.NoLeader("no leader"));
+        assertThat(cluster.finding(CheckCode.NO_SPARE_VOTE).remedy().step())
+                .isEqualTo(new Remedy.Step.Diagnose());
     }
 
     @Test
