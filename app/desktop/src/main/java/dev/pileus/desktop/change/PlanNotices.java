@@ -10,7 +10,7 @@ import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.Recheck;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Subject;
-import dev.pileus.model.repair.DatabaseRepair;
+import dev.pileus.model.repair.database.DatabaseRepair;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;

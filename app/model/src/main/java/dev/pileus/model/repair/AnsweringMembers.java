@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 /// Probes from this computer which members are reachable, since a cluster without a quorum cannot
 /// report it.
 public final class AnsweringMembers {
-    static final Timeouts SHORT =
+    public static final Timeouts SHORT =
             new Timeouts(Duration.ofSeconds(2), Duration.ofSeconds(3), Duration.ofSeconds(4));
 
     private static final Timeouts WITH_LOGIN =
@@ -62,7 +62,7 @@ public final class AnsweringMembers {
 
     /// Probes the members. Silence behind a proxy counts only if the proxy still works afterwards,
     /// since it may have begun to hang after the first answer.
-    static Probes probeEach(
+    public static Probes probeEach(
             List<DatabaseMember> members, int atOnce, Function<DatabaseMember, PortProbe> probe) {
         var results =
                 members.stream()
@@ -91,7 +91,7 @@ public final class AnsweringMembers {
     /// Combines the members' probe results. A probe that got no answer through the proxy is
     /// inconclusive, so its member is omitted. It counts as a silent member only if the proxy has
     /// reached another member, and is therefore known to work.
-    static Probes summarize(List<Map.Entry<String, PortProbe>> results) {
+    public static Probes summarize(List<Map.Entry<String, PortProbe>> results) {
         boolean proxyWorks =
                 results.stream()
                         .anyMatch(one -> one.getValue().result() == Result.ANSWERS_THROUGH_PROXY);
@@ -128,13 +128,13 @@ public final class AnsweringMembers {
             refusing = Set.copyOf(refusing);
         }
 
-        boolean answers(String member) {
+        public boolean answers(String member) {
             return certificates.containsKey(member);
         }
 
         /// Returns whether any member's host has responded, which shows that the silence of the
         /// others is not caused by this computer's network.
-        boolean reachedAnyHost() {
+        public boolean reachedAnyHost() {
             return !certificates.isEmpty() || !refusing.isEmpty();
         }
     }
@@ -208,7 +208,7 @@ public final class AnsweringMembers {
         }
 
         /// Returns whether the member keeps a copy of the database.
-        boolean hasCopy() {
+        public boolean hasCopy() {
             return isVoter() || role.equals("stand-by");
         }
     }

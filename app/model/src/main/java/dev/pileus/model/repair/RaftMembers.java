@@ -33,7 +33,7 @@ public record RaftMembers(List<Holder> holders, String newest, String list) {
 
     /// Orders members' database copies by their newest Raft log entry, oldest first; a copy that
     /// reports none sorts first.
-    static final Comparator<RaftMembers> BY_NEWEST =
+    public static final Comparator<RaftMembers> BY_NEWEST =
             Comparator.comparing(RaftMembers::position, Arrays::compare);
 
     public RaftMembers {
@@ -51,7 +51,7 @@ public record RaftMembers(List<Holder> holders, String newest, String list) {
         }
 
         /// Returns whether the node has this address, in any spelling.
-        boolean isAt(String other) {
+        public boolean isAt(String other) {
             return HostAddress.tryParse(other)
                     .filter(parsed -> HostAddress.tryParse(address).equals(Optional.of(parsed)))
                     .isPresent();
@@ -87,7 +87,7 @@ public record RaftMembers(List<Holder> holders, String newest, String list) {
 
     /// Returns whether the server has reported the position of the member's newest Raft log entry:
     /// a segment ID, or a term and an index.
-    boolean hasNewest() {
+    public boolean hasNewest() {
         return position().length > 0;
     }
 
@@ -114,7 +114,7 @@ public record RaftMembers(List<Holder> holders, String newest, String list) {
     }
 
     /// Returns the YAML member list with the roles that another copy gives to the same members.
-    String withRolesOf(RaftMembers other) {
+    public String withRolesOf(RaftMembers other) {
         return with(
                 "role",
                 one ->

@@ -12,7 +12,7 @@ import dev.pileus.model.cluster.state.OutageFacts;
 import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.history.HistoryFolder;
 import dev.pileus.model.history.HistoryStore;
-import dev.pileus.model.repair.DatabaseRepair;
+import dev.pileus.model.repair.database.DatabaseRepair;
 import dev.pileus.model.repair.diagnosis.DiagnosisService;
 import dev.pileus.model.repair.outage.ClusterOutage;
 import dev.pileus.model.repair.outage.OutageMap;

@@ -13,7 +13,7 @@ import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.hosts.AdminCommands;
 import dev.pileus.model.hosts.HostReply;
 import dev.pileus.model.hosts.HostTarget;
-import dev.pileus.model.repair.ManualCommands;
+import dev.pileus.model.repair.database.ManualCommands;
 import dev.pileus.model.repair.diagnosis.ClusterDiagnosis;
 import dev.pileus.model.repair.diagnosis.DiagnosisService;
 import dev.pileus.model.repair.diagnosis.MemberDiagnosis;

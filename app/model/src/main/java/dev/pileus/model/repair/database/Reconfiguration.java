@@ -1,10 +1,11 @@
-package dev.pileus.model.repair;
+package dev.pileus.model.repair.database;
 
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.Task;
 import dev.pileus.model.hosts.AdminCommands;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
+import dev.pileus.model.repair.RaftMembers;
 import dev.pileus.model.text.Phrase;
 import java.util.Comparator;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.pileus.model.repair;
+package dev.pileus.model.repair.database;
 
 import dev.pileus.client.HostAddress;
 import dev.pileus.model.hosts.AdminCommands;
@@ -6,6 +6,7 @@ import dev.pileus.model.hosts.CommandShell;
 import dev.pileus.model.hosts.HostReply;
 import dev.pileus.model.hosts.OwnAddress;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
+import dev.pileus.model.repair.RaftMembers;
 import dev.pileus.model.repair.RaftMembers.Holder;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;

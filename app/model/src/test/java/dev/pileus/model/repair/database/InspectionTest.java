@@ -1,4 +1,4 @@
-package dev.pileus.model.repair;
+package dev.pileus.model.repair.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,7 +7,7 @@ import dev.pileus.model.connections.Route;
 import dev.pileus.model.hosts.AdminCommands;
 import dev.pileus.model.hosts.HostRoute;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
-import dev.pileus.model.repair.Inspection.Attempt;
+import dev.pileus.model.repair.database.Inspection.Attempt;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
 import java.util.List;

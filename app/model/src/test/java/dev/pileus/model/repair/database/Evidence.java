@@ -1,4 +1,4 @@
-package dev.pileus.model.repair;
+package dev.pileus.model.repair.database;
 
 import dev.pileus.api.Product;
 import dev.pileus.model.cluster.ClusterImage;
@@ -8,6 +8,7 @@ import dev.pileus.model.forecast.Software;
 import dev.pileus.model.hosts.AdminCommands;
 import dev.pileus.model.hosts.MemberShell;
 import dev.pileus.model.repair.AnsweringMembers.Probes;
+import dev.pileus.model.repair.RaftMembers;
 import dev.pileus.trust.Fingerprint;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,6 @@
-package dev.pileus.model.repair;
+package dev.pileus.model.repair.database;
 
-import static dev.pileus.model.repair.StandInHost.ENGLISH;
+import static dev.pileus.model.repair.database.StandInHost.ENGLISH;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -22,7 +22,9 @@ import dev.pileus.model.hosts.AdminCommands;
 import dev.pileus.model.hosts.CommandShell;
 import dev.pileus.model.hosts.HostReply;
 import dev.pileus.model.hosts.MemberShell;
+import dev.pileus.model.repair.AnsweringMembers;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
+import dev.pileus.model.repair.RaftMembers;
 import dev.pileus.testkit.FreePorts;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.OwnCluster;

@@ -1,4 +1,4 @@
-package dev.pileus.model.repair;
+package dev.pileus.model.repair.database;
 
 import dev.pileus.api.MemberUpdate;
 import dev.pileus.api.Product;

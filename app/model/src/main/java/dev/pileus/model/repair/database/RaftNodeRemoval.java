@@ -1,4 +1,4 @@
-package dev.pileus.model.repair;
+package dev.pileus.model.repair.database;
 
 import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.Effect;

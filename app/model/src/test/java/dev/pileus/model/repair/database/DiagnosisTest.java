@@ -1,13 +1,13 @@
-package dev.pileus.model.repair;
+package dev.pileus.model.repair.database;
 
-import static dev.pileus.model.repair.Evidence.ALL;
-import static dev.pileus.model.repair.Evidence.ROLES;
-import static dev.pileus.model.repair.Evidence.answering;
-import static dev.pileus.model.repair.Evidence.inspection;
-import static dev.pileus.model.repair.Evidence.leaderless;
-import static dev.pileus.model.repair.Evidence.scene;
-import static dev.pileus.model.repair.Evidence.words;
-import static dev.pileus.model.repair.StandInHost.ENGLISH;
+import static dev.pileus.model.repair.database.Evidence.ALL;
+import static dev.pileus.model.repair.database.Evidence.ROLES;
+import static dev.pileus.model.repair.database.Evidence.answering;
+import static dev.pileus.model.repair.database.Evidence.inspection;
+import static dev.pileus.model.repair.database.Evidence.leaderless;
+import static dev.pileus.model.repair.database.Evidence.scene;
+import static dev.pileus.model.repair.database.Evidence.words;
+import static dev.pileus.model.repair.database.StandInHost.ENGLISH;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Product;
@@ -17,7 +17,7 @@ import dev.pileus.model.cluster.Trouble.Unreachable.Cause;
 import dev.pileus.model.cluster.state.OutageFacts;
 import dev.pileus.model.hosts.AdminCommands;
 import dev.pileus.model.repair.AnsweringMembers.Probes;
-import dev.pileus.model.repair.Diagnosis.Finding;
+import dev.pileus.model.repair.database.Diagnosis.Finding;
 import dev.pileus.model.text.Tone;
 import dev.pileus.trust.Fingerprint;
 import java.util.List;

@@ -1,8 +1,8 @@
-package dev.pileus.model.repair;
+package dev.pileus.model.repair.database;
 
-import static dev.pileus.model.repair.Evidence.ROLES;
-import static dev.pileus.model.repair.Evidence.answering;
-import static dev.pileus.model.repair.StandInHost.ENGLISH;
+import static dev.pileus.model.repair.database.Evidence.ROLES;
+import static dev.pileus.model.repair.database.Evidence.answering;
+import static dev.pileus.model.repair.database.StandInHost.ENGLISH;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -24,6 +24,7 @@ import dev.pileus.model.cluster.state.OutageFacts;
 import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
+import dev.pileus.model.repair.AnsweringMembers;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import dev.pileus.trust.ClientCertificates;

@@ -1,8 +1,8 @@
-package dev.pileus.model.repair;
+package dev.pileus.model.repair.database;
 
 import dev.pileus.api.Product;
 import dev.pileus.model.hosts.AdminCommands;
-import dev.pileus.model.repair.Diagnosis.Finding;
+import dev.pileus.model.repair.database.Diagnosis.Finding;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.time.Instant;

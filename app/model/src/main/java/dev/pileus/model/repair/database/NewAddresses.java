@@ -1,6 +1,7 @@
-package dev.pileus.model.repair;
+package dev.pileus.model.repair.database;
 
 import dev.pileus.client.HostAddress;
+import dev.pileus.model.repair.RaftMembers;
 import dev.pileus.model.text.Phrase;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -1,6 +1,7 @@
-package dev.pileus.model.repair;
+package dev.pileus.model.repair.database;
 
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
+import dev.pileus.model.repair.RaftMembers;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

@@ -1,4 +1,4 @@
-package dev.pileus.model.repair;
+package dev.pileus.model.repair.database;
 
 import dev.pileus.api.MemberStatus;
 import dev.pileus.base.Retry;

@@ -1,6 +1,6 @@
-package dev.pileus.model.repair;
+package dev.pileus.model.repair.database;
 
-import static dev.pileus.model.repair.StandInHost.ENGLISH;
+import static dev.pileus.model.repair.database.StandInHost.ENGLISH;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Product;
@@ -9,6 +9,7 @@ import dev.pileus.model.change.briefing.Briefings;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
+import dev.pileus.model.repair.RaftMembers;
 import dev.pileus.model.repair.RaftMembers.Holder;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package dev.pileus.model.repair;
+package dev.pileus.model.repair.database;
 
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.hosts.CommandShell;

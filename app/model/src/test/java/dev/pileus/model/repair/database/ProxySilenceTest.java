@@ -1,8 +1,9 @@
-package dev.pileus.model.repair;
+package dev.pileus.model.repair.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.cluster.live.PortProbe;
+import dev.pileus.model.repair.AnsweringMembers;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
 import dev.pileus.trust.Fingerprint;
 import java.util.Optional;

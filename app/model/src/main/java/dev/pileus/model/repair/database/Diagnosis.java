@@ -1,12 +1,14 @@
-package dev.pileus.model.repair;
+package dev.pileus.model.repair.database;
 
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.state.OutageFacts;
 import dev.pileus.model.forecast.Quorum;
+import dev.pileus.model.repair.AnsweringMembers;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
 import dev.pileus.model.repair.AnsweringMembers.Probes;
+import dev.pileus.model.repair.RaftMembers;
 import dev.pileus.model.repair.RaftMembers.Holder;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
