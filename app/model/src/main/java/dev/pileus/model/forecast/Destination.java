@@ -85,8 +85,10 @@ public sealed interface Destination {
         /// groups.
         GROUP_ONLY,
         /// The member is not in the cluster group that the instance targets, or in none that its
-        /// project may use, or LXD's `placement.group` excludes it.
+        /// project may use.
         OUTSIDE_GROUP,
+        /// LXD's `placement.group` excludes the member.
+        PLACEMENT_GROUP,
         ARCHITECTURE
     }
 

@@ -177,7 +177,7 @@ public final class PlacementForecast {
                 .forEach(name ->
                         misfits.add(
                                 new Misfit(
-                                        name, Obstruction.OUTSIDE_GROUP, group.get().setting())));
+                                        name, Obstruction.PLACEMENT_GROUP, group.get().setting())));
         var destination =
                 place(
                         new Eligibility(
@@ -294,7 +294,7 @@ public final class PlacementForecast {
                 ClusterMember member, Obstruction found, Instance instance, String group) {
             var detail =
                     switch (found) {
-                        case OUTSIDE_GROUP -> group;
+                        case OUTSIDE_GROUP, PLACEMENT_GROUP -> group;
                         case ARCHITECTURE -> instance.architecture();
                         case OFFLINE, IN_MAINTENANCE, UPGRADING, MANUAL_ONLY, GROUP_ONLY -> "";
                     };

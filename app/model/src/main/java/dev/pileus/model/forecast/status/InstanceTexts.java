@@ -1,7 +1,6 @@
 package dev.pileus.model.forecast.status;
 
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.cluster.state.PlacementGroups;
 import dev.pileus.model.forecast.Destination;
 import dev.pileus.model.forecast.Reason;
 import dev.pileus.model.forecast.maintenance.InstanceForecast;
@@ -100,9 +99,6 @@ public final class InstanceTexts {
     }
 
     private static Phrase misfit(Destination.Misfit misfit) {
-        if (misfit.detail().startsWith(PlacementGroups.KEY + "=")) {
-            return Phrase.of("plan.misfit.placementGroup", misfit.member(), misfit.detail());
-        }
         return Phrase.of(
                 "plan.misfit." + word(misfit.obstruction()), misfit.member(), misfit.detail());
     }
