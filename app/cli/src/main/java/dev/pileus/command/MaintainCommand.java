@@ -2,7 +2,7 @@ package dev.pileus.command;
 
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.hosts.HostCommands;
-import dev.pileus.model.rolling.RollingRequest.Job;
+import dev.pileus.model.rolling.state.RollingRequest.Job;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

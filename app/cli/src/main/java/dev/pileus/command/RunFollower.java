@@ -1,11 +1,11 @@
 package dev.pileus.command;
 
-import dev.pileus.model.rolling.Hold;
 import dev.pileus.model.rolling.RollingControl;
-import dev.pileus.model.rolling.RunState;
 import dev.pileus.model.rolling.report.RunChanges;
 import dev.pileus.model.rolling.report.RunSummary;
 import dev.pileus.model.rolling.report.RunWords;
+import dev.pileus.model.rolling.state.Hold;
+import dev.pileus.model.rolling.state.RunState;
 import dev.pileus.model.text.Phrase;
 import java.text.Normalizer;
 import java.util.ArrayList;

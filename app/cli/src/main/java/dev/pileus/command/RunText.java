@@ -1,19 +1,19 @@
 package dev.pileus.command;
 
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.rolling.Gate;
-import dev.pileus.model.rolling.Hold;
-import dev.pileus.model.rolling.HostScript;
-import dev.pileus.model.rolling.MemberRun;
-import dev.pileus.model.rolling.RollingPlan;
-import dev.pileus.model.rolling.RunState;
-import dev.pileus.model.rolling.VersionBoard;
+import dev.pileus.model.rolling.plan.HostScript;
+import dev.pileus.model.rolling.plan.RollingPlan;
 import dev.pileus.model.rolling.report.ManualStep;
 import dev.pileus.model.rolling.report.PlanOutline;
 import dev.pileus.model.rolling.report.RollingBriefings;
 import dev.pileus.model.rolling.report.RunSummary;
 import dev.pileus.model.rolling.report.RunWords;
 import dev.pileus.model.rolling.report.VersionTexts;
+import dev.pileus.model.rolling.state.Gate;
+import dev.pileus.model.rolling.state.Hold;
+import dev.pileus.model.rolling.state.MemberRun;
+import dev.pileus.model.rolling.state.RunState;
+import dev.pileus.model.rolling.state.VersionBoard;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.pileus.command;
 
-import dev.pileus.model.rolling.Hold;
 import dev.pileus.model.rolling.RollingControl;
-import dev.pileus.model.rolling.RunMarker;
-import dev.pileus.model.rolling.RunState;
 import dev.pileus.model.rolling.report.RunWords;
+import dev.pileus.model.rolling.state.Hold;
+import dev.pileus.model.rolling.state.RunMarker;
+import dev.pileus.model.rolling.state.RunState;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Optional;

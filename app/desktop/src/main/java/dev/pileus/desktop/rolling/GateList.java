@@ -1,7 +1,7 @@
 package dev.pileus.desktop.rolling;
 
 import dev.pileus.desktop.theme.Widgets;
-import dev.pileus.model.rolling.Gate;
+import dev.pileus.model.rolling.state.Gate;
 import dev.pileus.model.text.Messages;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,10 +2,10 @@ package dev.pileus.desktop.rolling;
 
 import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.desktop.wizards.CopyBox;
-import dev.pileus.model.rolling.Hold;
-import dev.pileus.model.rolling.RunState;
 import dev.pileus.model.rolling.report.ManualStep;
 import dev.pileus.model.rolling.report.RunWords;
+import dev.pileus.model.rolling.state.Hold;
+import dev.pileus.model.rolling.state.RunState;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;

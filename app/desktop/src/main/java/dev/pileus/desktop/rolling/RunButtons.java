@@ -1,9 +1,9 @@
 package dev.pileus.desktop.rolling;
 
 import dev.pileus.desktop.theme.Widgets;
-import dev.pileus.model.rolling.RunState;
-import dev.pileus.model.rolling.RunState.Status;
 import dev.pileus.model.rolling.report.RunSummary;
+import dev.pileus.model.rolling.state.RunState;
+import dev.pileus.model.rolling.state.RunState.Status;
 import dev.pileus.model.text.Messages;
 import java.util.List;
 import java.util.Optional;

@@ -2,11 +2,11 @@ package dev.pileus.desktop.rolling;
 
 import dev.pileus.desktop.shell.View;
 import dev.pileus.desktop.wizards.WizardDialog;
-import dev.pileus.model.rolling.Hold;
 import dev.pileus.model.rolling.RollingControl;
-import dev.pileus.model.rolling.RunMarker;
-import dev.pileus.model.rolling.RunState;
 import dev.pileus.model.rolling.report.RunWords;
+import dev.pileus.model.rolling.state.Hold;
+import dev.pileus.model.rolling.state.RunMarker;
+import dev.pileus.model.rolling.state.RunState;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.List;

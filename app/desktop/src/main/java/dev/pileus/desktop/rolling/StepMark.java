@@ -1,9 +1,9 @@
 package dev.pileus.desktop.rolling;
 
 import dev.pileus.desktop.theme.Icons;
-import dev.pileus.model.rolling.Gate;
-import dev.pileus.model.rolling.MemberRun.StepState;
 import dev.pileus.model.rolling.report.RunWords;
+import dev.pileus.model.rolling.state.Gate;
+import dev.pileus.model.rolling.state.MemberRun.StepState;
 import java.util.List;
 import javafx.scene.Node;
 import javafx.scene.layout.Pane;

@@ -20,7 +20,7 @@ import dev.pileus.model.join.run.JoinJournal;
 import dev.pileus.model.join.run.JoinRun;
 import dev.pileus.model.join.run.MembershipTasks;
 import dev.pileus.model.join.run.ServerClaim;
-import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.rolling.state.MemberRun.Step;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;

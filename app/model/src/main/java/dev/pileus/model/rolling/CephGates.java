@@ -5,6 +5,10 @@ import dev.pileus.cloud.CloudException;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.health.survey.CephSurvey;
 import dev.pileus.model.hosts.services.ManagedCephService;
+import dev.pileus.model.rolling.plan.Gates;
+import dev.pileus.model.rolling.plan.TurnOrder;
+import dev.pileus.model.rolling.state.Gate;
+import dev.pileus.model.rolling.state.Names;
 import dev.pileus.model.text.NoticeWords;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.RefusedException;
@@ -16,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Checks with the Pileus-managed Ceph cluster that members may go down, and keeps Ceph's `noout`
-/// flag set for them meanwhile. A flag is saved in [RunState#noout] before it is set; a flag that
+/// flag set for them meanwhile. A flag is saved in `RunState#noout` before it is set; a flag that
 /// the administrator has set is left alone.
 record CephGates(RunContext context) {
     private static final Logger LOG = LoggerFactory.getLogger(CephGates.class);
@@ -119,7 +123,7 @@ record CephGates(RunContext context) {
     }
 
     /// Clears the `noout` flags that the run has set. Stops at the first failure; the remaining
-    /// flags stay in [RunState#noout].
+    /// flags stay in `RunState#noout`.
     void clearNoout(ClusterImage image) {
         for (var name : context.run().noout()) {
             try {

@@ -2,7 +2,10 @@ package dev.pileus.model.rolling;
 
 import dev.pileus.model.hosts.HostReply;
 import dev.pileus.model.hosts.Hosts;
-import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.rolling.state.MemberRun;
+import dev.pileus.model.rolling.state.MemberRun.Step;
+import dev.pileus.model.rolling.state.RollingRequest;
+import dev.pileus.model.rolling.state.RunState;
 import dev.pileus.model.text.Phrase;
 
 /// Runs the steps of a rolling maintenance as background jobs on the members' hosts. Every call

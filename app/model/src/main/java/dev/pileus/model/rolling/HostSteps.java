@@ -1,8 +1,15 @@
 package dev.pileus.model.rolling;
 
-import dev.pileus.model.rolling.Hold.Choice;
-import dev.pileus.model.rolling.MemberRun.Step;
-import dev.pileus.model.rolling.MemberRun.StepState;
+import dev.pileus.model.rolling.plan.Gates;
+import dev.pileus.model.rolling.state.Gate;
+import dev.pileus.model.rolling.state.Hold;
+import dev.pileus.model.rolling.state.Hold.Choice;
+import dev.pileus.model.rolling.state.MemberRun;
+import dev.pileus.model.rolling.state.MemberRun.Step;
+import dev.pileus.model.rolling.state.MemberRun.StepState;
+import dev.pileus.model.rolling.state.Names;
+import dev.pileus.model.rolling.state.RunDraft;
+import dev.pileus.model.rolling.state.RunState;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

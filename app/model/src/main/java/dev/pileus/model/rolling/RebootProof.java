@@ -1,6 +1,8 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.model.hosts.HostReply;
+import dev.pileus.model.rolling.plan.GateRules;
+import dev.pileus.model.rolling.state.MemberRun;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.List;

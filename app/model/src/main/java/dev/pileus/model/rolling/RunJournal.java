@@ -1,6 +1,8 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.model.cluster.Subscription;
+import dev.pileus.model.rolling.state.RunDraft;
+import dev.pileus.model.rolling.state.RunState;
 import dev.pileus.model.text.RefusedException;
 import dev.pileus.model.text.Remark;
 import java.util.List;

@@ -1,8 +1,16 @@
 package dev.pileus.model.rolling;
 
-import dev.pileus.model.rolling.Hold.Choice;
-import dev.pileus.model.rolling.MemberRun.Step;
-import dev.pileus.model.rolling.RunState.Waiting;
+import dev.pileus.model.rolling.plan.GateRules;
+import dev.pileus.model.rolling.plan.PlanNotes;
+import dev.pileus.model.rolling.plan.TurnOrder;
+import dev.pileus.model.rolling.state.Gate;
+import dev.pileus.model.rolling.state.Hold;
+import dev.pileus.model.rolling.state.Hold.Choice;
+import dev.pileus.model.rolling.state.MemberRun;
+import dev.pileus.model.rolling.state.MemberRun.Step;
+import dev.pileus.model.rolling.state.Names;
+import dev.pileus.model.rolling.state.RunBaseline;
+import dev.pileus.model.rolling.state.RunState.Waiting;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

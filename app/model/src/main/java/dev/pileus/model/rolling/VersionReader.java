@@ -1,7 +1,9 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.rolling.VersionBoard.Standing;
+import dev.pileus.model.rolling.state.MemberRun;
+import dev.pileus.model.rolling.state.VersionBoard;
+import dev.pileus.model.rolling.state.VersionBoard.Standing;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

@@ -13,7 +13,7 @@ import dev.pileus.model.forecast.status.VerdictRow;
 import dev.pileus.model.forecast.status.WhatIf;
 import dev.pileus.model.hosts.services.HostStatements;
 import dev.pileus.model.members.MemberRequest;
-import dev.pileus.model.rolling.RunMarker;
+import dev.pileus.model.rolling.state.RunMarker;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;

@@ -4,8 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Product;
 import dev.pileus.model.hosts.HostCommands;
-import dev.pileus.model.rolling.Hold.Choice;
-import dev.pileus.model.rolling.RollingRequest.Job;
+import dev.pileus.model.rolling.plan.RollingPlanner;
+import dev.pileus.model.rolling.state.Hold;
+import dev.pileus.model.rolling.state.Hold.Choice;
+import dev.pileus.model.rolling.state.RollingRequest;
+import dev.pileus.model.rolling.state.RollingRequest.Job;
+import dev.pileus.model.rolling.state.RunFile;
+import dev.pileus.model.rolling.state.RunState;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Remark;
@@ -21,7 +26,7 @@ import java.util.stream.IntStream;
 
 /// Drives a run on a [FakeCluster] step by step, without threads. The run is saved in its real
 /// format, and the console can be killed at any save.
-final class FakeConsole {
+public final class FakeConsole {
     static final Messages ENGLISH = new Messages(Language.ENGLISH, Clock.systemUTC());
 
     private final FakeCluster cluster;
@@ -54,7 +59,7 @@ final class FakeConsole {
     }
 
     /// The commands are never run.
-    static RollingRequest request(Job job, List<String> members) {
+    public static RollingRequest request(Job job, List<String> members) {
         return RollingRequest.of(job, members, Product.INCUS)
                 .with(
                         new HostCommands(
@@ -67,7 +72,7 @@ final class FakeConsole {
                                 "work"));
     }
 
-    static String texts(List<Remark> remarks) {
+    public static String texts(List<Remark> remarks) {
         return remarks.stream()
                 .map(Remark::sentences)
                 .map(ENGLISH::text)

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.api.Product;
 import dev.pileus.model.hosts.UpdateCommands;
-import dev.pileus.model.rolling.Hold.Choice;
-import dev.pileus.model.rolling.MemberRun.Step;
-import dev.pileus.model.rolling.RollingRequest.Job;
+import dev.pileus.model.rolling.plan.HostScript;
+import dev.pileus.model.rolling.state.Hold.Choice;
+import dev.pileus.model.rolling.state.MemberRun.Step;
+import dev.pileus.model.rolling.state.RollingRequest;
+import dev.pileus.model.rolling.state.RollingRequest.Job;
 import dev.pileus.model.text.RefusedException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,9 +3,12 @@ package dev.pileus.model.rolling;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.forecast.Guest;
-import dev.pileus.model.rolling.Hold.Choice;
-import dev.pileus.model.rolling.MemberRun.Step;
-import dev.pileus.model.rolling.RollingRequest.Job;
+import dev.pileus.model.rolling.plan.RollingPlan;
+import dev.pileus.model.rolling.plan.RollingPlanner;
+import dev.pileus.model.rolling.state.Hold.Choice;
+import dev.pileus.model.rolling.state.MemberRun.Step;
+import dev.pileus.model.rolling.state.RollingRequest;
+import dev.pileus.model.rolling.state.RollingRequest.Job;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

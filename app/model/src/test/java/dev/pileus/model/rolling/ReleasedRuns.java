@@ -1,8 +1,11 @@
 package dev.pileus.model.rolling;
 
 import dev.pileus.api.Product;
-import dev.pileus.model.rolling.Hold.Choice;
-import dev.pileus.model.rolling.RollingRequest.Job;
+import dev.pileus.model.rolling.state.Hold.Choice;
+import dev.pileus.model.rolling.state.MemberRun;
+import dev.pileus.model.rolling.state.RollingRequest;
+import dev.pileus.model.rolling.state.RollingRequest.Job;
+import dev.pileus.model.rolling.state.RunFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,8 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.hosts.ClusterKey;
 import dev.pileus.model.hosts.RunAccess;
-import dev.pileus.model.rolling.Hold.Choice;
-import dev.pileus.model.rolling.RollingRequest.Job;
+import dev.pileus.model.rolling.plan.RunSurvey;
+import dev.pileus.model.rolling.state.Hold.Choice;
+import dev.pileus.model.rolling.state.MemberRun;
+import dev.pileus.model.rolling.state.RollingRequest.Job;
+import dev.pileus.model.rolling.state.RunMarker;
+import dev.pileus.model.rolling.state.RunState;
+import dev.pileus.model.rolling.state.RunStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.Product;
 import dev.pileus.model.hosts.HostAccess;
-import dev.pileus.model.rolling.RollingRequest.Job;
+import dev.pileus.model.rolling.state.RollingRequest;
+import dev.pileus.model.rolling.state.RollingRequest.Job;
 import dev.pileus.testkit.Command;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LoopbackHosts;

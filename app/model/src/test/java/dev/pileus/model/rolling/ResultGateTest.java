@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.forecast.Guest;
-import dev.pileus.model.rolling.Hold.Choice;
-import dev.pileus.model.rolling.MemberRun.Step;
-import dev.pileus.model.rolling.RollingRequest.Job;
+import dev.pileus.model.rolling.state.Hold.Choice;
+import dev.pileus.model.rolling.state.MemberRun.Step;
+import dev.pileus.model.rolling.state.RollingRequest.Job;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -6,9 +6,13 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.hosts.ClusterKey;
-import dev.pileus.model.rolling.Hold.Choice;
-import dev.pileus.model.rolling.RollingRequest.Job;
-import dev.pileus.model.rolling.RunState.Status;
+import dev.pileus.model.rolling.plan.RollingPlan;
+import dev.pileus.model.rolling.state.Hold.Choice;
+import dev.pileus.model.rolling.state.RollingRequest;
+import dev.pileus.model.rolling.state.RollingRequest.Job;
+import dev.pileus.model.rolling.state.RunState;
+import dev.pileus.model.rolling.state.RunState.Status;
+import dev.pileus.model.rolling.state.RunStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@ package dev.pileus.model.rolling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.rolling.state.RollingRequest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

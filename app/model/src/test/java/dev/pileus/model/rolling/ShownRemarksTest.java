@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
-import dev.pileus.model.rolling.RollingRequest.Job;
+import dev.pileus.model.rolling.plan.RollingPlan;
+import dev.pileus.model.rolling.state.RollingRequest.Job;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;

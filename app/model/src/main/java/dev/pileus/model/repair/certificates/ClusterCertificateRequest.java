@@ -14,7 +14,7 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.forecast.StockCommands;
-import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.rolling.state.MemberRun.Step;
 import dev.pileus.model.settings.certificates.CertificateChange;
 import dev.pileus.model.settings.certificates.CertificateChange.SavedPins;
 import dev.pileus.model.text.Phrase;

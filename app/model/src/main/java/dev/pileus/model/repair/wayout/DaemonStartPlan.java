@@ -6,7 +6,7 @@ import dev.pileus.model.repair.diagnosis.ClusterDiagnosis;
 import dev.pileus.model.repair.diagnosis.MemberDiagnosis;
 import dev.pileus.model.repair.evidence.HostState;
 import dev.pileus.model.repair.evidence.MemberReading;
-import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.rolling.state.MemberRun.Step;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;

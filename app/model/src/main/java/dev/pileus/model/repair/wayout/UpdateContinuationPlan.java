@@ -12,7 +12,7 @@ import dev.pileus.model.repair.diagnosis.MemberDiagnosis;
 import dev.pileus.model.repair.evidence.HostState;
 import dev.pileus.model.repair.evidence.MemberReading;
 import dev.pileus.model.repair.evidence.PortReading;
-import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.rolling.state.MemberRun.Step;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

@@ -1,6 +1,6 @@
 package dev.pileus.model.rolling.report;
 
-import dev.pileus.model.rolling.Hold;
+import dev.pileus.model.rolling.state.Hold;
 import dev.pileus.model.text.NaturalOrder;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.pileus.model.rolling.report;
 
 import dev.pileus.model.hosts.HostAccess;
-import dev.pileus.model.rolling.MemberRun;
-import dev.pileus.model.rolling.RollingPlan;
-import dev.pileus.model.rolling.RollingRequest;
-import dev.pileus.model.rolling.RunState.Phase;
+import dev.pileus.model.rolling.plan.RollingPlan;
+import dev.pileus.model.rolling.state.MemberRun;
+import dev.pileus.model.rolling.state.RollingRequest;
+import dev.pileus.model.rolling.state.RunState.Phase;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.HashMap;

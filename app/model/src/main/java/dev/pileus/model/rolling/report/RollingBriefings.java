@@ -10,7 +10,7 @@ import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.instances.move.RiskEffects;
 import dev.pileus.model.members.maintenance.MaintenanceEffects;
 import dev.pileus.model.members.maintenance.RunRestarts;
-import dev.pileus.model.rolling.RollingPlan;
+import dev.pileus.model.rolling.plan.RollingPlan;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;

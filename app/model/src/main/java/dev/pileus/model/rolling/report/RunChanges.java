@@ -1,10 +1,10 @@
 package dev.pileus.model.rolling.report;
 
-import dev.pileus.model.rolling.Gate;
-import dev.pileus.model.rolling.MemberRun;
-import dev.pileus.model.rolling.MemberRun.Step;
-import dev.pileus.model.rolling.MemberRun.StepState;
-import dev.pileus.model.rolling.RunState;
+import dev.pileus.model.rolling.state.Gate;
+import dev.pileus.model.rolling.state.MemberRun;
+import dev.pileus.model.rolling.state.MemberRun.Step;
+import dev.pileus.model.rolling.state.MemberRun.StepState;
+import dev.pileus.model.rolling.state.RunState;
 import dev.pileus.model.text.Phrase;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.pileus.model.rolling.report;
 
-import dev.pileus.model.rolling.Hold;
-import dev.pileus.model.rolling.MemberRun;
-import dev.pileus.model.rolling.MemberRun.Step;
-import dev.pileus.model.rolling.MemberRun.StepState;
-import dev.pileus.model.rolling.RollingRequest;
+import dev.pileus.model.rolling.state.Hold;
+import dev.pileus.model.rolling.state.MemberRun;
+import dev.pileus.model.rolling.state.MemberRun.Step;
+import dev.pileus.model.rolling.state.MemberRun.StepState;
+import dev.pileus.model.rolling.state.RollingRequest;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.List;

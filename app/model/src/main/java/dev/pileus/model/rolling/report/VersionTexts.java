@@ -1,9 +1,9 @@
 package dev.pileus.model.rolling.report;
 
-import dev.pileus.model.rolling.MemberRun;
-import dev.pileus.model.rolling.VersionBoard;
-import dev.pileus.model.rolling.VersionBoard.Row;
-import dev.pileus.model.rolling.VersionBoard.Standing;
+import dev.pileus.model.rolling.state.MemberRun;
+import dev.pileus.model.rolling.state.VersionBoard;
+import dev.pileus.model.rolling.state.VersionBoard.Row;
+import dev.pileus.model.rolling.state.VersionBoard.Standing;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

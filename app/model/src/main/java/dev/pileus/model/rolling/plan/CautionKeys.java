@@ -1,4 +1,4 @@
-package dev.pileus.model.rolling;
+package dev.pileus.model.rolling.plan;
 
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.Doubt;

@@ -1,6 +1,6 @@
-package dev.pileus.model.rolling;
+package dev.pileus.model.rolling.state;
 
-import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.rolling.state.MemberRun.Step;
 import dev.pileus.model.text.Remark;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +67,8 @@ public record Hold(
         SKIP
     }
 
-    static Hold of(Kind kind, List<String> members, Step step, Remark reason, Choice... choices) {
+    public static Hold of(
+            Kind kind, List<String> members, Step step, Remark reason, Choice... choices) {
         return new Hold(kind, members, step, List.of(reason), Map.of(), List.of(choices), Set.of());
     }
 
@@ -91,12 +92,12 @@ public record Hold(
                 && accepts.equals(other.accepts);
     }
 
-    Hold with(List<Remark> more, Set<String> accepted) {
+    public Hold with(List<Remark> more, Set<String> accepted) {
         var all = Stream.concat(remarks.stream(), more.stream()).toList();
         return new Hold(kind, members, step, all, commands, choices, accepted);
     }
 
-    Hold showing(Map<String, String> byMember) {
+    public Hold showing(Map<String, String> byMember) {
         return new Hold(kind, members, step, remarks, byMember, choices, accepts);
     }
 }

@@ -1,8 +1,8 @@
-package dev.pileus.model.rolling;
+package dev.pileus.model.rolling.state;
 
-import dev.pileus.model.rolling.MemberRun.Step;
-import dev.pileus.model.rolling.MemberRun.StepState;
-import dev.pileus.model.rolling.RunState.Phase;
+import dev.pileus.model.rolling.state.MemberRun.Step;
+import dev.pileus.model.rolling.state.MemberRun.StepState;
+import dev.pileus.model.rolling.state.RunState.Phase;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Describes the state in which a run leaves the members when it ends.
-final class LeftBehind {
+public final class LeftBehind {
     private LeftBehind() {}
 
     static List<Remark> of(RunState run) {
@@ -48,7 +48,7 @@ final class LeftBehind {
 
     /// Returns whether a reboot was ordered and never proven, so that the host may be down or go
     /// down at any time.
-    static boolean mayReboot(MemberRun member) {
+    public static boolean mayReboot(MemberRun member) {
         return member.boot().isPresent() && !member.is(Step.REBOOT, StepState.Status.DONE);
     }
 

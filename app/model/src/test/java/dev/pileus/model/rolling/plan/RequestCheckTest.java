@@ -1,4 +1,4 @@
-package dev.pileus.model.rolling;
+package dev.pileus.model.rolling.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,8 @@ import dev.pileus.api.Product;
 import dev.pileus.model.hosts.HostAccess;
 import dev.pileus.model.hosts.HostCommands;
 import dev.pileus.model.hosts.UpdateCommands;
+import dev.pileus.model.rolling.state.MemberRun;
+import dev.pileus.model.rolling.state.RollingRequest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

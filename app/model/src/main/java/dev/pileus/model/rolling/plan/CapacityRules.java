@@ -1,4 +1,4 @@
-package dev.pileus.model.rolling;
+package dev.pileus.model.rolling.plan;
 
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.forecast.Destination;
@@ -15,6 +15,9 @@ import dev.pileus.model.forecast.start.StartRisk;
 import dev.pileus.model.forecast.status.CautionTexts;
 import dev.pileus.model.health.capacity.Headroom;
 import dev.pileus.model.instances.move.RiskEffects;
+import dev.pileus.model.rolling.state.Gate;
+import dev.pileus.model.rolling.state.Names;
+import dev.pileus.model.rolling.state.RollingRequest;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -25,7 +28,7 @@ import java.util.stream.Collectors;
 
 /// The preconditions for evacuating and restoring a member: its instances can move, they fit on the
 /// other members, and the plan has no warning that has not been accepted.
-final class CapacityRules {
+public final class CapacityRules {
     private final Gates gates;
     private final ClusterImage image;
 
@@ -39,14 +42,14 @@ final class CapacityRules {
     /// @param keys the keys that record its acceptance: one for each instance or member that it
     ///   names
     /// @param passing whether it may go away by itself
-    record Warning(Remark remark, Set<String> keys, boolean passing) {}
+    public record Warning(Remark remark, Set<String> keys, boolean passing) {}
 
-    static EvacuationForecast evacuationForecast(
+    public static EvacuationForecast evacuationForecast(
             ClusterImage image, String member, RollingRequest request) {
         return EvacuationForecast.of(image, member, request.mode());
     }
 
-    static RestoreForecast restoreForecast(ClusterImage image, String member) {
+    public static RestoreForecast restoreForecast(ClusterImage image, String member) {
         return RestoreForecast.of(image, member, RestoreMode.EVERYTHING);
     }
 
@@ -119,7 +122,7 @@ final class CapacityRules {
 
     /// Returns the plan's cautions as warnings, except those caused by evacuating several members
     /// together and those that other preconditions cover.
-    static List<Warning> warnings(MaintenanceForecast forecast, List<String> turn) {
+    public static List<Warning> warnings(MaintenanceForecast forecast, List<String> turn) {
         var warnings = new ArrayList<Warning>();
         boolean restores = forecast instanceof RestoreForecast;
         forecast.risks().stream()

@@ -1,4 +1,4 @@
-package dev.pileus.model.rolling;
+package dev.pileus.model.rolling.state;
 
 import dev.pileus.model.cluster.InstanceKey;
 import java.util.Collection;
@@ -13,36 +13,36 @@ import java.util.Set;
 public record RunBaseline(int voters, Set<String> accepted) {
     public static final RunBaseline NONE = new RunBaseline(0, Set.of());
 
-    static final String PRODUCTION = "production";
+    public static final String PRODUCTION = "production";
 
     public RunBaseline {
         accepted = Set.copyOf(accepted);
     }
 
-    static String away(String member) {
+    public static String away(String member) {
         return "away " + member;
     }
 
-    static String outOfService(String member) {
+    public static String outOfService(String member) {
         return "out of service " + member;
     }
 
-    static String approved(String member) {
+    public static String approved(String member) {
         return "approved " + member;
     }
 
     /// Returns the key of an instance that ran when the current attempt to restore its member
     /// began.
-    static String returning(MemberRun member, InstanceKey instance) {
+    public static String returning(MemberRun member, InstanceKey instance) {
         int attempt = member.state(MemberRun.Step.RESTORE).attempt();
         return "returning " + member.name() + " " + attempt + " " + instance.title();
     }
 
-    boolean accepts(String key) {
+    public boolean accepts(String key) {
         return accepted.contains(key);
     }
 
-    RunBaseline with(Collection<String> more) {
+    public RunBaseline with(Collection<String> more) {
         var all = new HashSet<>(accepted);
         all.addAll(more);
         return new RunBaseline(voters, all);

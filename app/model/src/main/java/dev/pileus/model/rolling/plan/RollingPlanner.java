@@ -1,4 +1,4 @@
-package dev.pileus.model.rolling;
+package dev.pileus.model.rolling.plan;
 
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.change.Right;
@@ -11,9 +11,15 @@ import dev.pileus.model.hosts.services.HostServices;
 import dev.pileus.model.hosts.services.ServiceAnswer;
 import dev.pileus.model.members.MaintenanceTexts;
 import dev.pileus.model.members.maintenance.RunRestarts;
-import dev.pileus.model.rolling.MemberRun.Step;
-import dev.pileus.model.rolling.MemberRun.StepState;
-import dev.pileus.model.rolling.RunState.Phase;
+import dev.pileus.model.rolling.state.Gate;
+import dev.pileus.model.rolling.state.MemberRun;
+import dev.pileus.model.rolling.state.MemberRun.Step;
+import dev.pileus.model.rolling.state.MemberRun.StepState;
+import dev.pileus.model.rolling.state.Names;
+import dev.pileus.model.rolling.state.RollingRequest;
+import dev.pileus.model.rolling.state.RunBaseline;
+import dev.pileus.model.rolling.state.RunMarker;
+import dev.pileus.model.rolling.state.RunState.Phase;
 import dev.pileus.model.text.NoticeWords;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -29,7 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Computes a [RollingPlan].
-final class RollingPlanner {
+public final class RollingPlanner {
 
     private final RollingRequest request;
     private final RunSurvey survey;
@@ -42,14 +48,14 @@ final class RollingPlanner {
     private final RunRestarts restarts = new RunRestarts();
     private int forecasts;
 
-    RollingPlanner(RollingRequest request, RunSurvey survey) {
+    public RollingPlanner(RollingRequest request, RunSurvey survey) {
         this.request = request;
         this.survey = survey;
         image = survey.image();
         order = new TurnOrder(request, survey, Set.of());
     }
 
-    RollingPlan plan() {
+    public RollingPlan plan() {
         var unusable = unusable();
         if (unusable.isPresent()) {
             return new RollingPlan(

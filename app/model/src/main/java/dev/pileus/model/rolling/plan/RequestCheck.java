@@ -1,9 +1,12 @@
-package dev.pileus.model.rolling;
+package dev.pileus.model.rolling.plan;
 
 import dev.pileus.api.Product;
 import dev.pileus.model.hosts.HostAccess.Way;
 import dev.pileus.model.hosts.HostCommands;
-import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.rolling.state.MemberRun;
+import dev.pileus.model.rolling.state.MemberRun.Step;
+import dev.pileus.model.rolling.state.Names;
+import dev.pileus.model.rolling.state.RollingRequest;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -16,10 +19,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Validates the host commands and SSH destinations of a rolling maintenance request.
-final class RequestCheck {
+public final class RequestCheck {
     private RequestCheck() {}
 
-    static List<Remark> obstacles(RollingRequest request, List<MemberRun> members) {
+    public static List<Remark> obstacles(RollingRequest request, List<MemberRun> members) {
         var problems = new ArrayList<Phrase>();
         if (members.isEmpty()) {
             problems.add(Phrase.of("rollingrun.obstacle.nobody"));
@@ -84,7 +87,7 @@ final class RequestCheck {
 
     /// Returns the access method, SSH destination and state directory, which together identify a
     /// member's daemon.
-    static List<Object> place(RollingRequest request, MemberRun member) {
+    public static List<Object> place(RollingRequest request, MemberRun member) {
         var host = request.access().of(member.name());
         var destination =
                 host.way() == Way.THIS_COMPUTER

@@ -1,7 +1,7 @@
-package dev.pileus.model.rolling;
+package dev.pileus.model.rolling.state;
 
-import dev.pileus.model.rolling.MemberRun.Step;
-import dev.pileus.model.rolling.MemberRun.StepState;
+import dev.pileus.model.rolling.state.MemberRun.Step;
+import dev.pileus.model.rolling.state.MemberRun.StepState;
 import dev.pileus.model.text.Remark;
 import java.time.Duration;
 import java.time.Instant;
@@ -182,23 +182,23 @@ public record RunState(
         return LeftBehind.of(this);
     }
 
-    List<MemberRun> inTurn() {
+    public List<MemberRun> inTurn() {
         var names = Set.copyOf(turn);
         return members.stream().filter(member -> names.contains(member.name())).toList();
     }
 
-    List<MemberRun> needing(Step step) {
+    public List<MemberRun> needing(Step step) {
         var among = phase == Phase.TURNS ? inTurn() : members;
         return among.stream().filter(member -> member.needs(step)).toList();
     }
 
-    RunState edit(Consumer<RunDraft> change) {
+    public RunState edit(Consumer<RunDraft> change) {
         var draft = new RunDraft(this);
         change.accept(draft);
         return draft.state();
     }
 
-    boolean hasUpdateBegun() {
+    public boolean hasUpdateBegun() {
         return members.stream()
                 .flatMap(member -> member.step(MemberRun.Step.UPDATE).stream())
                 .anyMatch(state -> !state.isPending() || state.attempt() > 1);

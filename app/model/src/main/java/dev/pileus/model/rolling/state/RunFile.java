@@ -1,7 +1,7 @@
-package dev.pileus.model.rolling;
+package dev.pileus.model.rolling.state;
 
 import dev.pileus.model.files.JsonFormat;
-import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.rolling.state.MemberRun.Step;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -28,7 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// The JSON format of a saved run: `{"version": 2, "run": …}`, with the components of [RunState].
 /// Texts are stored in every language, since a phrase may be a function. Version 1 lacks `noout`.
-final class RunFile {
+public final class RunFile {
     private static final int VERSION = 2;
 
     /// Matches the key of a health error that releases up to 0.6.0 stored under the code of an
@@ -51,7 +51,7 @@ final class RunFile {
                                     .addDeserializer(Phrase.class, new PhraseReader()))
                     .build();
 
-    static final JsonFormat<RunState> FORMAT =
+    public static final JsonFormat<RunState> FORMAT =
             JsonFormat.versioned(VERSION, RunFile::read, RunFile::write);
 
     private RunFile() {}

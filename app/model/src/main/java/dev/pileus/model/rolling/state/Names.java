@@ -1,26 +1,26 @@
-package dev.pileus.model.rolling;
+package dev.pileus.model.rolling.state;
 
-import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.rolling.state.MemberRun.Step;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
 /// Formats member, instance and step names for the messages of a rolling maintenance.
-final class Names {
+public final class Names {
     private static final int MOST = 6;
 
     private Names() {}
 
-    static Phrase of(List<String> names) {
+    public static Phrase of(List<String> names) {
         return Phrase.firstOf(names, MOST, ", ");
     }
 
-    static Phrase of(Step step) {
+    public static Phrase of(Step step) {
         return Phrase.of("rollingrun.step." + step.name());
     }
 
-    static Phrase ofPhrases(Collection<Phrase> texts) {
+    public static Phrase ofPhrases(Collection<Phrase> texts) {
         var shown = new ArrayList<>(texts.stream().limit(MOST).toList());
         if (texts.size() > MOST) {
             shown.add(Phrase.more(texts.size() - MOST));
@@ -28,7 +28,7 @@ final class Names {
         return new Phrase.Joined(" · ", shown);
     }
 
-    static List<String> ofMembers(List<MemberRun> members) {
+    public static List<String> ofMembers(List<MemberRun> members) {
         return members.stream().map(MemberRun::name).toList();
     }
 }

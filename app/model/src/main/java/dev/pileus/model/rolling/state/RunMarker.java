@@ -1,4 +1,4 @@
-package dev.pileus.model.rolling;
+package dev.pileus.model.rolling.state;
 
 import dev.pileus.api.Profile;
 import dev.pileus.model.cluster.ClusterImage;
@@ -32,7 +32,7 @@ public record RunMarker(String run, String holder, Optional<Instant> since) {
         return RunProgress.lockIn(image).map(RunMarker::of);
     }
 
-    static RunMarker of(Profile profile) {
+    public static RunMarker of(Profile profile) {
         var config = profile.config();
         return new RunMarker(
                 config.getOrDefault(RUN, ""),
@@ -48,7 +48,7 @@ public record RunMarker(String run, String holder, Optional<Instant> since) {
         }
     }
 
-    Profile.NewProfile profile() {
+    public Profile.NewProfile profile() {
         return new Profile.NewProfile(
                 PROFILE,
                 "A rolling maintenance by " + holder + " is in progress",
@@ -67,7 +67,7 @@ public record RunMarker(String run, String holder, Optional<Instant> since) {
     }
 
     /// Returns the local user and host name as `user@computer`.
-    static String thisUser() {
+    public static String thisUser() {
         var user = System.getProperty("user.name", "?");
         try {
             return user + "@" + InetAddress.getLocalHost().getHostName();

@@ -1,10 +1,14 @@
-package dev.pileus.model.rolling;
+package dev.pileus.model.rolling.plan;
 
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.live.LinkTexts;
 import dev.pileus.model.forecast.status.DoubtTexts;
-import dev.pileus.model.rolling.Hold.Choice;
-import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.rolling.state.Gate;
+import dev.pileus.model.rolling.state.Hold;
+import dev.pileus.model.rolling.state.Hold.Choice;
+import dev.pileus.model.rolling.state.MemberRun.Step;
+import dev.pileus.model.rolling.state.RollingRequest;
+import dev.pileus.model.rolling.state.RunBaseline;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -18,7 +22,7 @@ import java.util.Set;
 /// The preconditions of a rolling maintenance step, evaluated from one reading of the cluster. The
 /// administrator may override some unmet ones, but never those that protect the database quorum,
 /// Ceph's availability or instances that the step would break.
-final class Gates {
+public final class Gates {
     private final RunSurvey survey;
     private final RollingRequest request;
     private final RunBaseline baseline;
@@ -28,7 +32,7 @@ final class Gates {
     private boolean firm;
     private boolean needsAnswer;
 
-    Gates(RunSurvey survey, RollingRequest request, RunBaseline baseline) {
+    public Gates(RunSurvey survey, RollingRequest request, RunBaseline baseline) {
         this.survey = survey;
         this.request = request;
         this.baseline = baseline;
@@ -43,7 +47,7 @@ final class Gates {
         }
     }
 
-    RunSurvey survey() {
+    public RunSurvey survey() {
         return survey;
     }
 
@@ -51,30 +55,30 @@ final class Gates {
         return request;
     }
 
-    RunBaseline baseline() {
+    public RunBaseline baseline() {
         return baseline;
     }
 
-    boolean isReadable() {
+    public boolean isReadable() {
         return readable;
     }
 
-    List<Gate> list() {
+    public List<Gate> list() {
         return List.copyOf(gates);
     }
 
-    boolean allPassed() {
+    public boolean allPassed() {
         return Gate.allPassed(gates);
     }
 
     /// Returns whether an unmet precondition needs the administrator's answer, so that waiting
     /// would not help.
-    boolean needsAnswer() {
+    public boolean needsAnswer() {
         return needsAnswer;
     }
 
     /// Adds a precondition that the administrator cannot override.
-    void add(Gate gate) {
+    public void add(Gate gate) {
         gates.add(gate);
         firm |= !gate.isPassed();
     }
@@ -83,21 +87,21 @@ final class Gates {
     ///
     /// @param keys the identifiers of the problems, which an override records as accepted in the
     ///   [RunBaseline]; if empty, no override is offered
-    void add(Gate gate, Collection<String> keys) {
+    public void add(Gate gate, Collection<String> keys) {
         gates.add(gate);
         acceptable.addAll(keys);
         firm |= keys.isEmpty();
     }
 
     /// Adds an unmet precondition that pauses the run at once, without the usual wait.
-    void ask(Phrase why, Set<String> keys) {
+    public void ask(Phrase why, Set<String> keys) {
         add(Gate.open(Gate.Kind.CLUSTER, why), keys);
         needsAnswer = true;
     }
 
     /// Returns the [Hold] that pauses the run, with the unmet preconditions and the administrator's
     /// choices.
-    Hold hold(List<String> members, Step step, boolean maySkip) {
+    public Hold hold(List<String> members, Step step, boolean maySkip) {
         var remarks =
                 gates.stream()
                         .filter(gate -> !gate.isPassed())

@@ -1,9 +1,13 @@
-package dev.pileus.model.rolling;
+package dev.pileus.model.rolling.plan;
 
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Operation;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.rolling.state.Gate;
+import dev.pileus.model.rolling.state.MemberRun;
+import dev.pileus.model.rolling.state.Names;
+import dev.pileus.model.rolling.state.RunBaseline;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -17,7 +21,7 @@ import java.util.function.Predicate;
 
 /// Evaluates the preconditions of each step of a rolling maintenance. No rule is evaluated on an
 /// incompletely read cluster state.
-final class GateRules {
+public final class GateRules {
     private final Gates gates;
     private final RunSurvey survey;
     private final RunBaseline baseline;
@@ -27,7 +31,7 @@ final class GateRules {
     ///
     /// @param members the run's members; one with an unproven reboot counts as down for the quorum,
     ///   since it may go down at any time
-    GateRules(Gates gates, List<MemberRun> members) {
+    public GateRules(Gates gates, List<MemberRun> members) {
         this.gates = gates;
         survey = gates.survey();
         baseline = gates.baseline();
@@ -36,7 +40,7 @@ final class GateRules {
 
     /// Checks the preconditions of the steps that take no member out of service, such as the
     /// backup.
-    Gates beforePreparation() {
+    public Gates beforePreparation() {
         return ifReadable(() -> {
             RequestCheck.missingShell(
                             gates.request(),
@@ -53,14 +57,14 @@ final class GateRules {
         });
     }
 
-    Gates beforeUpdate() {
+    public Gates beforeUpdate() {
         beforePreparation();
         return ifReadable(() -> idle(survey.tasks()));
     }
 
     /// Checks that all members are online and healthy after an update. A member serves the API some
     /// time before the leader has heard from it.
-    Gates updated() {
+    public Gates updated() {
         return ifReadable(() -> {
             othersBack(List.of());
             health();
@@ -69,7 +73,7 @@ final class GateRules {
 
     /// Checks the preconditions for members that are about to be evacuated, or to run a command
     /// without evacuation.
-    Gates beforeTurn(List<String> turn) {
+    public Gates beforeTurn(List<String> turn) {
         return ifReadable(() -> {
             answer(turn);
             quorum(turn);
@@ -89,7 +93,7 @@ final class GateRules {
     ///
     /// @param acting the members that are about to reboot or run the command
     /// @param turn all members that are being maintained together, including `acting`
-    Gates beforeAction(List<String> acting, List<String> turn) {
+    public Gates beforeAction(List<String> acting, List<String> turn) {
         return ifReadable(() -> {
             answer(acting);
             if (gates.request().job().evacuates()) {
@@ -102,7 +106,7 @@ final class GateRules {
         });
     }
 
-    Gates beforeRestore(String member) {
+    public Gates beforeRestore(String member) {
         return ifReadable(() -> {
             answer(List.of(member));
             if (survey.status(member).inMaintenance()) {
@@ -113,7 +117,7 @@ final class GateRules {
 
     /// Checks that the maintained members, their instances and the database voters are back, and
     /// that the cluster is healthy.
-    Gates settled(List<MemberRun> turn) {
+    public Gates settled(List<MemberRun> turn) {
         return ifReadable(() -> {
             answer(Names.ofMembers(turn));
             var settling = new SettleRules(gates);
@@ -144,7 +148,7 @@ final class GateRules {
                         : Gate.open(Gate.Kind.MEMBER, silent(silent)));
     }
 
-    static Phrase silent(List<String> members) {
+    public static Phrase silent(List<String> members) {
         return Phrase.of("rollingrun.gate.silent", Names.of(members), members.size());
     }
 

@@ -1,4 +1,4 @@
-package dev.pileus.model.rolling;
+package dev.pileus.model.rolling.state;
 
 import dev.pileus.model.text.Phrase;
 import java.util.List;
@@ -42,15 +42,15 @@ public record Gate(Kind kind, State state, Phrase text) {
         UNKNOWN
     }
 
-    static Gate passed(Kind kind, Phrase text) {
+    public static Gate passed(Kind kind, Phrase text) {
         return new Gate(kind, State.PASSED, text);
     }
 
-    static Gate open(Kind kind, Phrase text) {
+    public static Gate open(Kind kind, Phrase text) {
         return new Gate(kind, State.OPEN, text);
     }
 
-    static Gate unknown(Kind kind, Phrase text) {
+    public static Gate unknown(Kind kind, Phrase text) {
         return new Gate(kind, State.UNKNOWN, text);
     }
 
@@ -58,7 +58,7 @@ public record Gate(Kind kind, State state, Phrase text) {
         return state == State.PASSED;
     }
 
-    static boolean allPassed(List<Gate> gates) {
+    public static boolean allPassed(List<Gate> gates) {
         return gates.stream().allMatch(Gate::isPassed);
     }
 }

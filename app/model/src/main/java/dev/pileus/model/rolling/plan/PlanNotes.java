@@ -1,4 +1,4 @@
-package dev.pileus.model.rolling;
+package dev.pileus.model.rolling.plan;
 
 import dev.pileus.api.Instance;
 import dev.pileus.model.change.MicroCloud;
@@ -9,10 +9,14 @@ import dev.pileus.model.forecast.FailureImpact;
 import dev.pileus.model.hosts.HostAccess.Way;
 import dev.pileus.model.hosts.services.HostServices;
 import dev.pileus.model.hosts.services.ServiceAnswer;
-import dev.pileus.model.rolling.MemberRun.Step;
-import dev.pileus.model.rolling.RollingRequest.Job;
-import dev.pileus.model.rolling.RollingRequest.Pace;
-import dev.pileus.model.rolling.RunState.Phase;
+import dev.pileus.model.rolling.state.MemberRun;
+import dev.pileus.model.rolling.state.MemberRun.Step;
+import dev.pileus.model.rolling.state.Names;
+import dev.pileus.model.rolling.state.RollingRequest;
+import dev.pileus.model.rolling.state.RollingRequest.Job;
+import dev.pileus.model.rolling.state.RollingRequest.Pace;
+import dev.pileus.model.rolling.state.RunMarker;
+import dev.pileus.model.rolling.state.RunState.Phase;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -25,7 +29,7 @@ import java.util.Map;
 /// Builds the cautions and notes of a rolling maintenance plan that concern the whole run.
 ///
 /// @param socketMember the member whose unix socket the console uses; empty if it uses none
-record PlanNotes(RollingRequest request, ClusterImage image, String socketMember) {
+public record PlanNotes(RollingRequest request, ClusterImage image, String socketMember) {
     /// The most members whose services are previewed; the run asks about each in its turn.
     private static final int SAMPLE = 100;
 
@@ -150,7 +154,7 @@ record PlanNotes(RollingRequest request, ClusterImage image, String socketMember
         return checks;
     }
 
-    static Phrase split(String domain) {
+    public static Phrase split(String domain) {
         return Phrase.of("rollingrun.note.split", domain);
     }
 

@@ -1,4 +1,4 @@
-package dev.pileus.model.rolling;
+package dev.pileus.model.rolling.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,8 +6,11 @@ import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.hosts.HostAccess;
-import dev.pileus.model.rolling.RollingRequest.Job;
-import dev.pileus.model.rolling.RollingRequest.Pace;
+import dev.pileus.model.rolling.FakeConsole;
+import dev.pileus.model.rolling.state.Gate;
+import dev.pileus.model.rolling.state.MemberRun;
+import dev.pileus.model.rolling.state.RollingRequest.Job;
+import dev.pileus.model.rolling.state.RollingRequest.Pace;
 import dev.pileus.testkit.Slow;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -1,4 +1,4 @@
-package dev.pileus.model.rolling;
+package dev.pileus.model.rolling.state;
 
 import dev.pileus.api.ClusterMember;
 import dev.pileus.model.cluster.InstanceKey;
@@ -101,30 +101,30 @@ public record MemberRun(
             return status == Status.DONE || status == Status.SKIPPED;
         }
 
-        boolean isPending() {
+        public boolean isPending() {
             return status == Status.PENDING;
         }
 
-        boolean isRunning() {
+        public boolean isRunning() {
             return status == Status.RUNNING;
         }
 
-        StepState begun(Instant now) {
+        public StepState begun(Instant now) {
             return new StepState(
                     Status.RUNNING, Optional.of(now), Optional.empty(), attempt, false, NO_NOTE);
         }
 
-        StepState acknowledge() {
+        public StepState acknowledge() {
             return new StepState(status, began, ended, attempt, true, note);
         }
 
         /// Resets a step that was saved as running but is known not to have begun, without counting
         /// an attempt.
-        StepState withdrawn() {
+        public StepState withdrawn() {
             return pending(attempt);
         }
 
-        StepState again() {
+        public StepState again() {
             return pending(attempt + 1);
         }
 
@@ -133,11 +133,11 @@ public record MemberRun(
                     Status.PENDING, Optional.empty(), Optional.empty(), attempt, false, NO_NOTE);
         }
 
-        StepState done(Instant now) {
+        public StepState done(Instant now) {
             return end(Status.DONE, now, NO_NOTE);
         }
 
-        StepState end(Status how, Instant now, Phrase why) {
+        public StepState end(Status how, Instant now, Phrase why) {
             return new StepState(how, began, Optional.of(now), attempt, acknowledged, why);
         }
     }
@@ -162,38 +162,38 @@ public record MemberRun(
                 .map(began -> Duration.between(began, end));
     }
 
-    StepState state(Step step) {
+    public StepState state(Step step) {
         return step(step).orElseThrow();
     }
 
     /// Returns whether the member has this step, and it is neither done nor skipped.
-    boolean needs(Step step) {
+    public boolean needs(Step step) {
         return step(step).filter(state -> !state.isOver()).isPresent();
     }
 
-    boolean is(Step step, StepState.Status status) {
+    public boolean is(Step step, StepState.Status status) {
         return step(step).filter(state -> state.status() == status).isPresent();
     }
 
-    MemberRun with(Step step, UnaryOperator<StepState> change) {
+    public MemberRun with(Step step, UnaryOperator<StepState> change) {
         var all = new HashMap<>(steps);
         all.computeIfPresent(step, (_, state) -> change.apply(state));
         return new MemberRun(name, url, role, versionBefore, all, instances, boot);
     }
 
-    MemberRun with(Role other) {
+    public MemberRun with(Role other) {
         return new MemberRun(name, url, other, versionBefore, steps, instances, boot);
     }
 
-    MemberRun with(Boot other) {
+    public MemberRun with(Boot other) {
         return new MemberRun(name, url, role, versionBefore, steps, instances, Optional.of(other));
     }
 
-    MemberRun withVersion(String version) {
+    public MemberRun withVersion(String version) {
         return new MemberRun(name, url, role, version, steps, instances, boot);
     }
 
-    MemberRun running(List<InstanceKey> others) {
+    public MemberRun running(List<InstanceKey> others) {
         return new MemberRun(name, url, role, versionBefore, steps, others, boot);
     }
 

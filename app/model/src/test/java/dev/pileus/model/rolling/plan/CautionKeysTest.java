@@ -1,4 +1,4 @@
-package dev.pileus.model.rolling;
+package dev.pileus.model.rolling.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

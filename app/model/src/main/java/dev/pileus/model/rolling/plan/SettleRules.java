@@ -1,6 +1,9 @@
-package dev.pileus.model.rolling;
+package dev.pileus.model.rolling.plan;
 
 import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.rolling.state.Gate;
+import dev.pileus.model.rolling.state.MemberRun;
+import dev.pileus.model.rolling.state.Names;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 import java.util.Set;

@@ -1,4 +1,4 @@
-package dev.pileus.model.rolling;
+package dev.pileus.model.rolling.plan;
 
 import dev.pileus.api.Instance;
 import dev.pileus.client.route.RemoteSocket;
@@ -10,9 +10,12 @@ import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.ServiceDoubts;
 import dev.pileus.model.health.capacity.Headroom;
 import dev.pileus.model.hosts.HostAccess.Way;
-import dev.pileus.model.rolling.MemberRun.Step;
-import dev.pileus.model.rolling.MemberRun.StepState;
-import dev.pileus.model.rolling.RollingRequest.Pace;
+import dev.pileus.model.rolling.state.LeftBehind;
+import dev.pileus.model.rolling.state.MemberRun;
+import dev.pileus.model.rolling.state.MemberRun.Step;
+import dev.pileus.model.rolling.state.MemberRun.StepState;
+import dev.pileus.model.rolling.state.RollingRequest;
+import dev.pileus.model.rolling.state.RollingRequest.Pace;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -25,7 +28,7 @@ import java.util.stream.Collectors;
 
 /// Orders the members for a rolling maintenance by their current database roles: spares, stand-bys,
 /// voters, then the member that the console depends on, and the leader last.
-record TurnOrder(
+public record TurnOrder(
         RollingRequest request,
         RunSurvey survey,
         Set<String> unproven,
@@ -33,7 +36,7 @@ record TurnOrder(
         List<Set<String>> services) {
     private static final Set<String> NO_DOMAIN = Set.of("", "default");
 
-    TurnOrder(RollingRequest request, RunSurvey survey, Set<String> unproven) {
+    public TurnOrder(RollingRequest request, RunSurvey survey, Set<String> unproven) {
         this(
                 request,
                 survey,
@@ -44,7 +47,7 @@ record TurnOrder(
 
     /// Returns the members whose reboot was ordered and then skipped without proof that it
     /// happened.
-    static Set<String> unproven(List<MemberRun> members) {
+    public static Set<String> unproven(List<MemberRun> members) {
         return members.stream()
                 .filter(one ->
                         LeftBehind.mayReboot(one) && one.is(Step.REBOOT, StepState.Status.SKIPPED))
@@ -53,11 +56,11 @@ record TurnOrder(
     }
 
     /// Returns the members in the order in which they are maintained.
-    List<String> sorted(Collection<String> members) {
+    public List<String> sorted(Collection<String> members) {
         return groups(members).stream().flatMap(List::stream).toList();
     }
 
-    RollingPlan.Turn next(Collection<String> members) {
+    public RollingPlan.Turn next(Collection<String> members) {
         return first(groups(members).getFirst());
     }
 
@@ -142,7 +145,7 @@ record TurnOrder(
         };
     }
 
-    MemberRun.Role role(String name) {
+    public MemberRun.Role role(String name) {
         return survey.image()
                 .member(name)
                 .map(one -> MemberRun.Role.of(one.member()))
@@ -167,7 +170,7 @@ record TurnOrder(
     }
 
     /// Returns the given members that take part in the Pileus-managed Ceph cluster.
-    static List<String> withManagedCeph(ClusterImage image, Collection<String> members) {
+    public static List<String> withManagedCeph(ClusterImage image, Collection<String> members) {
         return members.stream()
                 .filter(name -> image.member(name).filter(MemberImage::hasManagedCeph).isPresent())
                 .toList();

@@ -1,9 +1,9 @@
-package dev.pileus.model.rolling;
+package dev.pileus.model.rolling.state;
 
-import dev.pileus.model.rolling.MemberRun.Step;
-import dev.pileus.model.rolling.MemberRun.StepState;
-import dev.pileus.model.rolling.RunState.Phase;
-import dev.pileus.model.rolling.RunState.Waiting;
+import dev.pileus.model.rolling.state.MemberRun.Step;
+import dev.pileus.model.rolling.state.MemberRun.StepState;
+import dev.pileus.model.rolling.state.RunState.Phase;
+import dev.pileus.model.rolling.state.RunState.Waiting;
 import dev.pileus.model.text.Remark;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,7 +16,7 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
 /// A [RunState] while it is being changed.
-final class RunDraft {
+public final class RunDraft {
     private final RunState before;
     private final Map<String, MemberRun> members = new LinkedHashMap<>();
     private final List<Remark> notes;
@@ -65,16 +65,16 @@ final class RunDraft {
                 List.copyOf(noout));
     }
 
-    void member(String name, UnaryOperator<MemberRun> change) {
+    public void member(String name, UnaryOperator<MemberRun> change) {
         members.computeIfPresent(name, (_, member) -> change.apply(member));
     }
 
-    void step(String member, Step step, UnaryOperator<StepState> change) {
+    public void step(String member, Step step, UnaryOperator<StepState> change) {
         member(member, one -> one.with(step, change));
     }
 
     /// Moves the named members to the end of the member list, in the given order.
-    void order(List<String> names) {
+    public void order(List<String> names) {
         for (var name : names) {
             Optional.ofNullable(members.remove(name)).ifPresent(one -> members.put(name, one));
         }
@@ -82,7 +82,7 @@ final class RunDraft {
 
     /// Sets a status other than `PAUSED`, and clears the pause reason and the awaited
     /// preconditions.
-    void status(RunState.Status other) {
+    public void status(RunState.Status other) {
         status = other;
         hold = Optional.empty();
         waiting = Optional.empty();
@@ -90,49 +90,49 @@ final class RunDraft {
 
     /// Sets the status to `RUNNING` and ends any pause or wait, after a step has made progress or
     /// the administrator has answered.
-    void proceed() {
+    public void proceed() {
         status(RunState.Status.RUNNING);
     }
 
-    void hold(Hold why) {
+    public void hold(Hold why) {
         status = RunState.Status.PAUSED;
         hold = Optional.of(why);
     }
 
-    void phase(Phase next) {
+    public void phase(Phase next) {
         phase = next;
         proceed();
     }
 
-    void turn(List<String> names) {
+    public void turn(List<String> names) {
         turn = names;
     }
 
-    void waiting(Waiting now) {
+    public void waiting(Waiting now) {
         waiting = Optional.of(now);
     }
 
-    void notWaiting() {
+    public void notWaiting() {
         waiting = Optional.empty();
     }
 
-    void pauseRequested(boolean wanted) {
+    public void pauseRequested(boolean wanted) {
         pauseRequested = wanted;
     }
 
-    void request(UnaryOperator<RollingRequest> change) {
+    public void request(UnaryOperator<RollingRequest> change) {
         request = change.apply(request);
     }
 
-    void versions(VersionBoard board) {
+    public void versions(VersionBoard board) {
         versions = board;
     }
 
-    void note(Remark note) {
+    public void note(Remark note) {
         notes.add(note);
     }
 
-    void noout(String member, boolean set) {
+    public void noout(String member, boolean set) {
         if (set) {
             noout.add(member);
         } else {
@@ -140,7 +140,7 @@ final class RunDraft {
         }
     }
 
-    void accept(Collection<String> keys) {
+    public void accept(Collection<String> keys) {
         baseline = baseline.with(keys);
     }
 }

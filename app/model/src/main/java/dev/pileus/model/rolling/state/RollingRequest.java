@@ -1,12 +1,12 @@
-package dev.pileus.model.rolling;
+package dev.pileus.model.rolling.state;
 
 import dev.pileus.api.Product;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.hosts.HostAccess;
 import dev.pileus.model.hosts.HostCommands;
 import dev.pileus.model.hosts.UpdateCommands;
-import dev.pileus.model.rolling.MemberRun.Step;
-import dev.pileus.model.rolling.RunState.Phase;
+import dev.pileus.model.rolling.state.MemberRun.Step;
+import dev.pileus.model.rolling.state.RunState.Phase;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -167,7 +167,7 @@ public record RollingRequest(
     }
 
     /// Returns the command template of a step; empty for a step that the API carries out.
-    String template(Step step) {
+    public String template(Step step) {
         return switch (step) {
             case BACKUP -> commands.backup();
             case DOWNLOAD -> commands.download();
@@ -182,11 +182,11 @@ public record RollingRequest(
     }
 
     /// Returns the daemon's state directory on a member's host, unquoted.
-    String stateDirectory(MemberRun member) {
+    public String stateDirectory(MemberRun member) {
         return member.host().fill(commands.stateDirectory().strip());
     }
 
-    boolean isByHand(String member) {
+    public boolean isByHand(String member) {
         return access.isByHand(member);
     }
 }

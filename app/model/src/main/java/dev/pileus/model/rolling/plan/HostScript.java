@@ -1,8 +1,10 @@
-package dev.pileus.model.rolling;
+package dev.pileus.model.rolling.plan;
 
 import dev.pileus.api.ClusterMember;
-import dev.pileus.model.rolling.MemberRun.Step;
-import dev.pileus.model.rolling.MemberRun.StepState;
+import dev.pileus.model.rolling.state.MemberRun;
+import dev.pileus.model.rolling.state.MemberRun.Step;
+import dev.pileus.model.rolling.state.MemberRun.StepState;
+import dev.pileus.model.rolling.state.RollingRequest;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.EnumMap;

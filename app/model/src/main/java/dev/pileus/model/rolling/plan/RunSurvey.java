@@ -1,4 +1,4 @@
-package dev.pileus.model.rolling;
+package dev.pileus.model.rolling.plan;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
@@ -31,11 +31,11 @@ import java.util.TreeMap;
 
 /// One reading of a cluster's state, with the results of its health checks.
 ///
-/// @param errors the health errors, by their key in a [RunBaseline]
+/// @param errors the health errors, by their key in a `RunBaseline`
 /// @param unchecked the checks that could find an error but have not run, by their key in a
-///   [RunBaseline]
+///   `RunBaseline`
 /// @param probed whether each member was sent a request, so that a heartbeat alone does not count
-record RunSurvey(
+public record RunSurvey(
         ClusterImage image,
         Map<String, Phrase> errors,
         Map<String, Phrase> unchecked,
@@ -53,7 +53,7 @@ record RunSurvey(
                     CheckCode.POOL_FULL,
                     CheckCode.HALF_CREATED);
 
-    RunSurvey(
+    public RunSurvey(
             ClusterImage image,
             Map<String, Phrase> errors,
             Map<String, Phrase> unchecked,
@@ -61,17 +61,17 @@ record RunSurvey(
         this(image, errors, unchecked, probed, new CephSurvey.Unasked());
     }
 
-    RunSurvey with(CephSurvey answer) {
+    public RunSurvey with(CephSurvey answer) {
         return new RunSurvey(image, errors, unchecked, probed, answer);
     }
 
     /// Evaluates the health checks on the cached cluster state, without asking a server.
-    static RunSurvey of(ClusterImage image) {
+    public static RunSurvey of(ClusterImage image) {
         var report = HealthChecks.evaluate(image, HealthSurvey.NONE, image.takenAt());
         return new RunSurvey(image, errors(report), Map.of(), false);
     }
 
-    static RunSurvey of(ClusterImage fresh, HealthReport report) {
+    public static RunSurvey of(ClusterImage fresh, HealthReport report) {
         var unchecked = new TreeMap<String, Phrase>();
         report.unchecked().stream()
                 .filter(one -> FIND_ERRORS.contains(one.code()))
@@ -95,7 +95,7 @@ record RunSurvey(
     }
 
     /// Returns the errors without the outage of an uplink for which these members are gateways.
-    /// [HostServiceGate] asks about that, and waiting would only prolong it.
+    /// `HostServiceGate` asks about that, and waiting would only prolong it.
     Map<String, Phrase> errorsDuring(List<String> turn) {
         var others = new TreeMap<>(errors);
         UplinkGateways.of(image, Map.of()).stream()
@@ -106,7 +106,7 @@ record RunSurvey(
 
     /// Returns why the cluster state that was read cannot be relied on; empty if it is complete and
     /// current.
-    List<Doubt> doubts() {
+    public List<Doubt> doubts() {
         var doubts = new ArrayList<>(Doubt.aboutMemberList(image));
         if (doubts.isEmpty()) {
             doubts.addAll(Doubt.aboutInstances(image, List.of()));
@@ -115,18 +115,18 @@ record RunSurvey(
         return doubts;
     }
 
-    boolean answers(MemberImage member) {
+    public boolean answers(MemberImage member) {
         boolean replied =
                 member.reachability().probe() == Reachability.Probe.REQUEST
                         || member.load().isPresent();
         return member.answers() && (replied || !probed) && !UpgradeWait.isWaiting(member.member());
     }
 
-    boolean answers(String member) {
+    public boolean answers(String member) {
         return image.member(member).filter(this::answers).isPresent();
     }
 
-    MemberStatus status(String member) {
+    public MemberStatus status(String member) {
         return image.member(member).map(MemberImage::condition).orElse(MemberStatus.UNKNOWN);
     }
 
@@ -138,7 +138,7 @@ record RunSurvey(
         return Quorum.counted((int) left, voters.size());
     }
 
-    List<InstanceKey> running(String member) {
+    public List<InstanceKey> running(String member) {
         return image.instancesOn(member).stream()
                 .filter(Instance::isUp)
                 .map(InstanceKey::of)
@@ -170,7 +170,7 @@ record RunSurvey(
 
     /// Returns whether an evacuation or a restore of the member runs. The status does not tell:
     /// older servers say Evacuated throughout.
-    boolean isUnderway(String member) {
+    public boolean isUnderway(String member) {
         return operations(member).stream().anyMatch(one -> OperationKind.of(one).isMaintenance());
     }
 }

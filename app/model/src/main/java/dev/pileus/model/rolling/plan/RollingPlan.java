@@ -1,7 +1,11 @@
-package dev.pileus.model.rolling;
+package dev.pileus.model.rolling.plan;
 
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.rolling.MemberRun.Step;
+import dev.pileus.model.rolling.state.Gate;
+import dev.pileus.model.rolling.state.MemberRun;
+import dev.pileus.model.rolling.state.MemberRun.Step;
+import dev.pileus.model.rolling.state.RollingRequest;
+import dev.pileus.model.rolling.state.RunBaseline;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.List;
@@ -49,7 +53,7 @@ public record RollingPlan(
     }
 
     /// Computes a plan without asking a server. It forecasts the evacuations of the first members,
-    /// so call it in the background. [RollingRunner#plan] does the same with fresh data.
+    /// so call it in the background. `RollingRunner#plan` does the same with fresh data.
     public static RollingPlan of(RollingRequest request, ClusterImage image) {
         return new RollingPlanner(request, RunSurvey.of(image)).plan();
     }

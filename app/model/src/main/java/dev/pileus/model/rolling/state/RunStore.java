@@ -1,4 +1,4 @@
-package dev.pileus.model.rolling;
+package dev.pileus.model.rolling.state;
 
 import dev.pileus.base.DurableFiles;
 import dev.pileus.base.Retry;
@@ -21,7 +21,7 @@ import java.util.Optional;
 
 /// Stores the newest rolling maintenance of one cluster, in the folder `rolling` of the console's
 /// configuration directory. Failures are [RefusedException]s.
-final class RunStore {
+public final class RunStore {
 
     /// Tries several times, since another console takes the lock briefly to test whether the run is
     /// being executed.
@@ -30,21 +30,21 @@ final class RunStore {
     private final Path folder;
     private final ClusterKey cluster;
 
-    RunStore(Path folder, ClusterKey cluster) {
+    public RunStore(Path folder, ClusterKey cluster) {
         this.folder = folder.toAbsolutePath().normalize();
         this.cluster = cluster;
     }
 
-    static RunStore of(Path directory, ClusterConnection connection) {
+    public static RunStore of(Path directory, ClusterConnection connection) {
         return new RunStore(
                 directory.resolve(RunAccess.FOLDER), ClusterKey.of(directory, connection));
     }
 
-    Path file() {
+    public Path file() {
         return folder.resolve(cluster.name() + ".json");
     }
 
-    Optional<RunState> load() {
+    public Optional<RunState> load() {
         try {
             return readOrSetAside();
         } catch (NewerException newer) {
@@ -68,7 +68,7 @@ final class RunStore {
     }
 
     /// Returns once the state is on the disk.
-    void save(RunState state) {
+    public void save(RunState state) {
         try {
             json().write(state);
         } catch (IOException failed) {
@@ -76,7 +76,7 @@ final class RunStore {
         }
     }
 
-    Path saveBackup(String run, String dump) {
+    public Path saveBackup(String run, String dump) {
         var file = folder.resolve("database-" + run + ".sql");
         try {
             DurableFiles.writePrivate(file, dump);
@@ -88,7 +88,7 @@ final class RunStore {
 
     /// Takes the lock that entitles one console to execute the run, and fails if another console on
     /// this computer has it.
-    WriterLock lock() {
+    public WriterLock lock() {
         var lock =
                 tryLock(WHILE_LOCKED)
                         .orElseThrow(() -> refused(Phrase.of("rollingrun.refused.locked")));
@@ -98,7 +98,7 @@ final class RunStore {
 
     /// Returns whether a console holds the run's lock. Creates no lock file if there was never a
     /// run.
-    boolean isLocked() {
+    public boolean isLocked() {
         if (Files.notExists(json().lockFile())) {
             return false;
         }

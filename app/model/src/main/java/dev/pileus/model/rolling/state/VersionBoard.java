@@ -1,4 +1,4 @@
-package dev.pileus.model.rolling;
+package dev.pileus.model.rolling.state;
 
 import java.util.List;
 import java.util.Optional;
