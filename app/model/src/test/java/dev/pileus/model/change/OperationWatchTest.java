@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.api.Json;
 import dev.pileus.api.Operation;
 import dev.pileus.client.ServerClient;
-import dev.pileus.model.members.maintenance.Script;
+import dev.pileus.model.cluster.Script;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;

@@ -1,6 +1,6 @@
 package dev.pileus.model.change;
 
-import static dev.pileus.model.backup.retention.ArchiveFixture.ENGLISH;
+import static dev.pileus.model.change.PlanCase.ENGLISH;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.params.ParameterizedTest;

@@ -4,7 +4,6 @@ import dev.pileus.api.Json;
 import dev.pileus.client.ClientSettings;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.ServerClient;
-import dev.pileus.model.members.maintenance.NoDelaySockets;
 import dev.pileus.trust.ClientCertificates;
 import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.ServerTrust;

@@ -11,7 +11,6 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.Observations;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -25,19 +24,17 @@ import java.util.Set;
 /// - `late`: a profile set the key while it ran; the evacuation failed with "Live migration
 ///   requires migration.stateful to be set to true".
 public final class RecordedMachines {
-    private static final Path FOLDER = Path.of("src/test/resources/machines");
-
     private RecordedMachines() {}
 
     record Answers(
             List<ClusterMember> members, List<Instance> instances, List<StoragePool> pools) {}
 
     public static ClusterImage image(String name) {
-        var answers = Json.mapper().readValue(FOLDER.resolve(name + ".json"), Answers.class);
+        var answers = read(name, Answers.class);
         return new ClusterImage(
                 Instant.EPOCH,
                 new Link.Connected("https://127.0.0.1:8443", true),
-                Json.mapper().readValue(FOLDER.resolve("server.json"), Server.class),
+                read("server", Server.class),
                 new Cluster("m1", true, List.of()),
                 answers.members().stream()
                         .map(one ->
@@ -53,5 +50,10 @@ public final class RecordedMachines {
                         answers.pools(), List.of(), List.of(), Map.of(), List.of(), List.of()),
                 Set.of(),
                 Observations.NONE);
+    }
+
+    private static <T> T read(String name, Class<T> type) {
+        var file = RecordedMachines.class.getResourceAsStream("/machines/" + name + ".json");
+        return Json.mapper().readValue(file, type);
     }
 }

@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import tools.jackson.databind.node.ObjectNode;
 
 /// A cluster as a test wants it, member by member and instance by instance.
 public final class Scene {
@@ -339,6 +340,27 @@ public final class Scene {
         projects.add(
                 Json.mapper().convertValue(Map.of("name", name, "config", config), Project.class));
         return this;
+    }
+
+    public ClusterImage imageWithCertificate(String certificate) {
+        var image = image();
+        ObjectNode server = Json.mapper().valueToTree(image.server());
+        server.withObjectProperty("environment").put("certificate_fingerprint", certificate);
+        return new ClusterImage(
+                image.takenAt(),
+                image.link(),
+                Json.mapper().treeToValue(server, Server.class),
+                image.cluster(),
+                image.members(),
+                image.groups(),
+                image.instances(),
+                image.operations(),
+                image.warnings(),
+                image.certificates(),
+                image.unread(),
+                image.definitions(),
+                image.pending(),
+                image.observations());
     }
 
     public ClusterImage image() {

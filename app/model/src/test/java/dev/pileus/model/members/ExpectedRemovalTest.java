@@ -6,10 +6,10 @@ import dev.pileus.api.Json;
 import dev.pileus.model.change.readback.Reading;
 import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.Script;
 import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
-import dev.pileus.model.members.maintenance.Script;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -3,6 +3,7 @@ package dev.pileus.model.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.change.StepContext;
+import dev.pileus.model.cluster.Script;
 import dev.pileus.model.cluster.state.ApartRules;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Guest;
@@ -10,7 +11,6 @@ import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.members.maintenance.MaintenanceRunner;
-import dev.pileus.model.members.maintenance.Script;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import java.time.Clock;

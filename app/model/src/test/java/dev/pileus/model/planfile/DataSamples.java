@@ -69,7 +69,7 @@ final class DataSamples {
     }
 
     static ClusterImage target() {
-        return SamplePlans.image(cluster(), "b".repeat(64));
+        return cluster().imageWithCertificate("b".repeat(64));
     }
 
     private static Scene cluster() {

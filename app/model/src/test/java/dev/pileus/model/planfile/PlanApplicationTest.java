@@ -155,11 +155,11 @@ class PlanApplicationTest {
         var file = saved(EVACUATE, image(scene()));
         var other = Scene.of(Software.INCUS_NEWEST, "x1", "x2");
 
-        assertThat(objections(file, image(other, "b".repeat(64))))
+        assertThat(objections(file, other.imageWithCertificate("b".repeat(64))))
                 .contains("for another cluster", "prod");
-        assertThat(objections(file, image(scene(), "b".repeat(64))))
+        assertThat(objections(file, scene().imageWithCertificate("b".repeat(64))))
                 .contains("same members", "certificate was replaced");
-        assertThat(objections(file, image(scene(), ""))).contains("not known");
+        assertThat(objections(file, scene().imageWithCertificate(""))).contains("not known");
     }
 
     @Test

@@ -1,7 +1,5 @@
 package dev.pileus.model.planfile;
 
-import dev.pileus.api.Json;
-import dev.pileus.api.Server;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.cluster.ClusterImage;
@@ -14,7 +12,6 @@ import dev.pileus.model.text.Messages;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import tools.jackson.databind.node.ObjectNode;
 
 /// Clusters with a certificate, and plans for them.
 public final class SamplePlans {
@@ -32,28 +29,7 @@ public final class SamplePlans {
     }
 
     public static ClusterImage image(Scene scene) {
-        return image(scene, "a".repeat(64));
-    }
-
-    static ClusterImage image(Scene scene, String certificate) {
-        var image = scene.image();
-        ObjectNode server = Json.mapper().valueToTree(image.server());
-        server.withObjectProperty("environment").put("certificate_fingerprint", certificate);
-        return new ClusterImage(
-                image.takenAt(),
-                image.link(),
-                Json.mapper().treeToValue(server, Server.class),
-                image.cluster(),
-                image.members(),
-                image.groups(),
-                image.instances(),
-                image.operations(),
-                image.warnings(),
-                image.certificates(),
-                image.unread(),
-                image.definitions(),
-                image.pending(),
-                image.observations());
+        return scene.imageWithCertificate("a".repeat(64));
     }
 
     static SavedPlan saved(PlanRequest request, ClusterImage image) throws PlanFileException {

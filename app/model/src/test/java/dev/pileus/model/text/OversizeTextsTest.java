@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.pileus.client.ClientException;
 import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.cluster.Script;
 import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.status.DoubtTexts;
-import dev.pileus.model.members.maintenance.Script;
 import java.time.Clock;
 import org.junit.jupiter.api.Test;
 

@@ -6,7 +6,7 @@ import dev.pileus.client.ClientSettings;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.ServerClient;
 import dev.pileus.model.change.power.PauseMark;
-import dev.pileus.model.members.maintenance.NoDelaySockets;
+import dev.pileus.model.cluster.NoDelaySockets;
 import dev.pileus.trust.ClientCertificates;
 import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.ServerTrust;

@@ -3,7 +3,7 @@ package dev.pileus.model.cluster.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.client.ServerClient;
-import dev.pileus.model.members.maintenance.Script;
+import dev.pileus.model.cluster.Script;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.cloud.CephStatus;
+import dev.pileus.model.cluster.Script;
 import dev.pileus.model.forecast.FakeCeph;
 import dev.pileus.model.health.CheckCode;
 import dev.pileus.model.health.Finding;
@@ -15,7 +16,6 @@ import dev.pileus.model.health.mutes.MuteBook;
 import dev.pileus.model.health.survey.CephSurvey;
 import dev.pileus.model.health.watch.HealthState;
 import dev.pileus.model.health.watch.HealthWatch;
-import dev.pileus.model.members.maintenance.Script;
 import dev.pileus.model.text.Tone;
 import java.nio.file.Path;
 import java.time.Duration;

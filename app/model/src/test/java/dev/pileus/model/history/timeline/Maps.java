@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Small cluster images for the tests of the timeline.
-final class Maps {
+public final class Maps {
     static final String SECRET = "hunter2-in-user-data";
 
     private static final Link CONNECTED = new Link.Connected("m1:8443", true);

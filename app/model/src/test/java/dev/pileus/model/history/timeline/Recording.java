@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.util.List;
 
 /// A console that records into a real history file, by a clock that the test turns.
-final class Recording implements AutoCloseable {
+public final class Recording implements AutoCloseable {
     static final Instant START = Instant.parse("2026-11-20T08:00:00Z");
 
     private final HistoryStore store;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
-import dev.pileus.model.planfile.SamplePlans;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -25,7 +24,7 @@ class ReleasedPrometheusTest {
     }
 
     private static Path fileIn(String folder) {
-        var image = SamplePlans.image(Scene.of(Software.INCUS_NEWEST, "m1"));
+        var image = Scene.of(Software.INCUS_NEWEST, "m1").imageWithCertificate("a".repeat(64));
         return PrometheusSetting.file(Path.of(folder), image);
     }
 }

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// Counts the plans of a run by the start risks that they named, and by how they ended.
-final class AlarmTally {
+public final class AlarmTally {
     private final Map<String, Integer> counts = new TreeMap<>();
     private final Map<String, Integer> verdicts = new TreeMap<>();
 

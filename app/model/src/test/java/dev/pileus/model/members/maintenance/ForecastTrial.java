@@ -50,7 +50,7 @@ import org.awaitility.core.TerminalFailureException;
 /// Takes a step on a real cluster after asking the console for its forecast, and notes where the
 /// server does something else. The truth comes from the server's own lists and from which daemons
 /// run.
-final class ForecastTrial implements AutoCloseable {
+public final class ForecastTrial implements AutoCloseable {
     private final RealCluster cluster;
     private final ServerClient server;
     private final LiveCluster live;

@@ -12,6 +12,7 @@ import dev.pileus.model.change.power.InstanceStop;
 import dev.pileus.model.change.power.PauseMark;
 import dev.pileus.model.change.readback.ResultReport;
 import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.Script;
 import dev.pileus.model.cluster.state.ShutdownLimit;
 import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.instances.move.Relocation;

@@ -12,6 +12,7 @@ import dev.pileus.model.change.readback.ResultReport;
 import dev.pileus.model.change.readback.ServerChange;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.Script;
 import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;

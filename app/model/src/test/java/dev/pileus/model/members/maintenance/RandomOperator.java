@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /// Chooses what happens to a cluster next, among the steps that the console allows.
-final class RandomOperator {
+public final class RandomOperator {
     static final String PROJECT = "limited";
     private static final int MOST_INSTANCES = 7;
     private static final List<String> AUTOSTART = List.of("-c", "boot.autostart=true");

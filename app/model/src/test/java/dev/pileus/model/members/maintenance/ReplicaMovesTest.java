@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Instance;
 import dev.pileus.model.change.power.PauseMark;
+import dev.pileus.model.cluster.Script;
 import dev.pileus.model.cluster.state.ApartRules;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Guest;

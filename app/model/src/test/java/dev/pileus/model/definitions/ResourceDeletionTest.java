@@ -1,11 +1,10 @@
-package dev.pileus.model.resources.edits;
+package dev.pileus.model.definitions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.Entity;
-import dev.pileus.model.definitions.DefinitionChange;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.text.Language;

@@ -1,4 +1,4 @@
-package dev.pileus.model.members.maintenance;
+package dev.pileus.model.cluster;
 
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,4 +1,4 @@
-package dev.pileus.model.forecast;
+package dev.pileus.model.members.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,14 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.Product;
 import dev.pileus.api.StatusCode;
 import dev.pileus.model.cluster.state.ApartRules;
+import dev.pileus.model.forecast.Destination;
+import dev.pileus.model.forecast.EvacuationMode;
+import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.Quorum.MemberCount;
+import dev.pileus.model.forecast.RestoreMode;
+import dev.pileus.model.forecast.Scene;
+import dev.pileus.model.forecast.Software;
+import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.InstanceForecast;
 import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
@@ -15,7 +22,6 @@ import dev.pileus.model.forecast.maintenance.MemberVerdict.Answer;
 import dev.pileus.model.forecast.maintenance.RestoreForecast;
 import dev.pileus.model.forecast.placement.ScriptletSetup;
 import dev.pileus.model.members.MaintenancePlan;
-import dev.pileus.model.members.maintenance.VerdictBriefings;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import java.time.Clock;

@@ -1,4 +1,4 @@
-package dev.pileus.model.resources;
+package dev.pileus.model.definitions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,8 +8,6 @@ import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.Planner;
 import dev.pileus.model.change.briefing.Briefings;
 import dev.pileus.model.cluster.Entity;
-import dev.pileus.model.definitions.DefinitionChange;
-import dev.pileus.model.definitions.DefinitionRequest;
 import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;

@@ -1,4 +1,4 @@
-package dev.pileus.model.members.maintenance;
+package dev.pileus.model.cluster;
 
 import dev.pileus.client.ClientSettings;
 import dev.pileus.client.Endpoint;
@@ -68,7 +68,7 @@ public final class Script implements AutoCloseable {
     }
 
     /// Takes requests for the path and breaks the connection, so many times.
-    Script losesAnswers(String path, int times) {
+    public Script losesAnswers(String path, int times) {
         for (int i = 0; i < times; i++) {
             then(
                     path,

@@ -1,4 +1,4 @@
-package dev.pileus.model.members;
+package dev.pileus.model.health.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,7 +10,6 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Peers;
 import dev.pileus.model.cluster.live.FreshImage;
 import dev.pileus.model.health.CheckCode;
-import dev.pileus.model.health.checks.HealthChecks;
 import dev.pileus.model.health.survey.HealthSurvey;
 import dev.pileus.model.instances.InstanceRequest;
 import dev.pileus.model.instances.PowerChange.Power;

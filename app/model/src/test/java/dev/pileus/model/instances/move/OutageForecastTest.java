@@ -1,4 +1,4 @@
-package dev.pileus.model.forecast;
+package dev.pileus.model.instances.move;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +8,13 @@ import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.ties.BridgeForwards;
 import dev.pileus.model.cluster.ties.BridgeForwards.Bridge;
 import dev.pileus.model.cluster.ties.BridgeForwards.Forward;
+import dev.pileus.model.forecast.EvacuationMode;
+import dev.pileus.model.forecast.Guest;
+import dev.pileus.model.forecast.RestoreMode;
+import dev.pileus.model.forecast.Scene;
+import dev.pileus.model.forecast.Software;
+import dev.pileus.model.forecast.StockCommands;
+import dev.pileus.model.forecast.UserImpact;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.JointEvacuation;
 import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
@@ -15,7 +22,6 @@ import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.model.forecast.maintenance.RestoreForecast;
 import dev.pileus.model.forecast.start.Outages;
 import dev.pileus.model.forecast.start.StartRisk;
-import dev.pileus.model.instances.move.InstanceMove;
 import dev.pileus.model.text.Remark;
 import java.util.List;
 import java.util.Map;

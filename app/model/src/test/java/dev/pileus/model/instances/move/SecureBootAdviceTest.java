@@ -1,9 +1,12 @@
-package dev.pileus.model.forecast;
+package dev.pileus.model.instances.move;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.instances.move.InstanceMove;
+import dev.pileus.model.forecast.Guest;
+import dev.pileus.model.forecast.Scene;
+import dev.pileus.model.forecast.Software;
+import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.pileus.model.resources;
+package dev.pileus.model.definitions;
 
 import static dev.pileus.model.resources.SampleKind.LIST;
 import static dev.pileus.model.resources.SampleKind.WEB;
@@ -17,14 +17,15 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.Script;
 import dev.pileus.model.cluster.live.ApiObservers;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
-import dev.pileus.model.definitions.DefinitionChange;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.history.EventNames;
-import dev.pileus.model.members.maintenance.Script;
+import dev.pileus.model.resources.ResourceLists;
+import dev.pileus.model.resources.SampleKind;
 import dev.pileus.model.resources.edits.ResourceRequest;
 import dev.pileus.model.text.Phrase;
 import java.time.InstantSource;

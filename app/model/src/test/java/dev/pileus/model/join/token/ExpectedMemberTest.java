@@ -1,4 +1,4 @@
-package dev.pileus.model.members.tokens;
+package dev.pileus.model.join.token;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,8 @@ import dev.pileus.api.Json;
 import dev.pileus.api.Operation;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
-import dev.pileus.model.join.token.JoinStep;
+import dev.pileus.model.members.tokens.ExpectedMember;
+import dev.pileus.model.members.tokens.JoinPlacement;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package dev.pileus.model.cluster;
+package dev.pileus.model.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
@@ -7,6 +7,11 @@ import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.Planner;
 import dev.pileus.model.change.Right;
+import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.LxdStandIn;
+import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.cluster.live.FreshImage;
 import dev.pileus.model.definitions.DefinitionChange;
 import dev.pileus.model.definitions.ImageChange;

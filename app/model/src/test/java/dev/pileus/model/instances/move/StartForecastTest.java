@@ -1,4 +1,4 @@
-package dev.pileus.model.forecast;
+package dev.pileus.model.instances.move;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +12,13 @@ import dev.pileus.model.cluster.state.Availability.Kind;
 import dev.pileus.model.cluster.state.Availability.State;
 import dev.pileus.model.cluster.state.MeasuredUsage;
 import dev.pileus.model.cluster.state.StoredBackups;
+import dev.pileus.model.forecast.EvacuationMode;
+import dev.pileus.model.forecast.Guest;
+import dev.pileus.model.forecast.RestoreMode;
+import dev.pileus.model.forecast.Scene;
+import dev.pileus.model.forecast.Software;
+import dev.pileus.model.forecast.StockCommands;
+import dev.pileus.model.forecast.UserImpact;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.InstanceForecast;
 import dev.pileus.model.forecast.maintenance.JointEvacuation;
@@ -20,7 +27,6 @@ import dev.pileus.model.forecast.maintenance.RestoreForecast;
 import dev.pileus.model.forecast.start.ArrivalMode;
 import dev.pileus.model.forecast.start.StartForecast;
 import dev.pileus.model.forecast.start.StartRisk;
-import dev.pileus.model.instances.move.InstanceMove;
 import dev.pileus.model.members.MemberRequest;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
