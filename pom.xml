@@ -59,7 +59,6 @@
     <controlsfx.version>11.2.4</controlsfx.version>
     <errorprone.version>2.50.0</errorprone.version>
     <ikonli.version>12.4.0</ikonli.version>
-    <ipaddress.version>5.6.2</ipaddress.version>
     <jackson.version>3.2.0</jackson.version>
     <javafx.version>27</javafx.version>
     <jetty.version>12.1.12</jetty.version>
@@ -76,7 +75,6 @@
     <nullaway.version>0.13.8</nullaway.version>
     <okhttp.version>5.5.1</okhttp.version>
     <jmdns.version>3.6.5</jmdns.version>
-    <jsch.version>2.28.8</jsch.version>
     <pebble.version>4.1.2</pebble.version>
     <picocli.version>4.7.7</picocli.version>
     <ratis.version>3.3.0</ratis.version>
@@ -89,7 +87,6 @@
     <testfx.version>4.0.18</testfx.version>
     <xz.version>1.12</xz.version>
     <zstd-jni.version>1.6.0-1</zstd-jni.version>
-    <zt-exec.version>1.13.0</zt-exec.version>
   </properties>
 
   <dependencyManagement>
@@ -240,21 +237,6 @@
         <groupId>org.tukaani</groupId>
         <artifactId>xz</artifactId>
         <version>${xz.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.zeroturnaround</groupId>
-        <artifactId>zt-exec</artifactId>
-        <version>${zt-exec.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.github.seancfoley</groupId>
-        <artifactId>ipaddress</artifactId>
-        <version>${ipaddress.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.github.mwiede</groupId>
-        <artifactId>jsch</artifactId>
-        <version>${jsch.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jmdns</groupId>

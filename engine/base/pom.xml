@@ -8,19 +8,11 @@
   </parent>
   <artifactId>pileus-base</artifactId>
   <name>Pileus engine: base</name>
-  <description>The plumbing that the engine and the console share. It needs only the JDK.</description>
+  <description>The plumbing that the engine and the console share.</description>
   <dependencies>
     <dependency>
       <groupId>commons-io</groupId>
       <artifactId>commons-io</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.zeroturnaround</groupId>
-      <artifactId>zt-exec</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.github.seancfoley</groupId>
-      <artifactId>ipaddress</artifactId>
     </dependency>
     <dependency>
       <groupId>com.google.jimfs</groupId>
