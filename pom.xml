@@ -164,7 +164,22 @@
       </dependency>
       <dependency>
         <groupId>dev.pileus</groupId>
-        <artifactId>pileus-app-model</artifactId>
+        <artifactId>pileus-model-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.pileus</groupId>
+        <artifactId>pileus-model-admin</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.pileus</groupId>
+        <artifactId>pileus-model-backup</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.pileus</groupId>
+        <artifactId>pileus-model-operations</artifactId>
         <version>${project.version}</version>
       </dependency>
 

@@ -17,7 +17,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.pileus</groupId>
-      <artifactId>pileus-app-model</artifactId>
+      <artifactId>pileus-model-operations</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

@@ -19,11 +19,25 @@
   <dependencies>
     <dependency>
       <groupId>dev.pileus</groupId>
-      <artifactId>pileus-app-model</artifactId>
+      <artifactId>pileus-model-operations</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.pileus</groupId>
-      <artifactId>pileus-app-model</artifactId>
+      <artifactId>pileus-model-core</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.pileus</groupId>
+      <artifactId>pileus-model-backup</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.pileus</groupId>
+      <artifactId>pileus-model-operations</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

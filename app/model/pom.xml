@@ -6,9 +6,17 @@
     <artifactId>pileus-app</artifactId>
     <version>${revision}</version>
   </parent>
-  <artifactId>pileus-app-model</artifactId>
-  <name>Pileus console: model</name>
-  <description>Connections, live cluster image, plans and actions. No JavaFX.</description>
+  <artifactId>pileus-model</artifactId>
+  <packaging>pom</packaging>
+  <name>Pileus model</name>
+  <description>The console without JavaFX. Each module uses only those before it.</description>
+
+  <modules>
+    <module>core</module>
+    <module>admin</module>
+    <module>backup</module>
+    <module>operations</module>
+  </modules>
 
   <properties>
     <!-- the rest of the console waits for these unit tests, and the engine is built by then -->
@@ -16,54 +24,6 @@
   </properties>
 
   <dependencies>
-    <dependency>
-      <groupId>dev.pileus</groupId>
-      <artifactId>pileus-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.pileus</groupId>
-      <artifactId>pileus-trust</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.pileus</groupId>
-      <artifactId>pileus-client</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.pileus</groupId>
-      <artifactId>pileus-cloud</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.pileus</groupId>
-      <artifactId>pileus-scriptlet</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.xerial</groupId>
-      <artifactId>sqlite-jdbc</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>tools.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-compress</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.github.luben</groupId>
-      <artifactId>zstd-jni</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.tukaani</groupId>
-      <artifactId>xz</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-csv</artifactId>
-    </dependency>
     <dependency>
       <groupId>dev.pileus</groupId>
       <artifactId>pileus-testkit</artifactId>
@@ -84,11 +44,6 @@
       <artifactId>jqwik</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>com.code-intelligence</groupId>
-      <artifactId>jazzer-junit</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -97,21 +52,17 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- the fakes that window tests share; never skipped, since app/desktop must resolve it -->
+            <!-- the fixtures that the modules above share; never skipped, since those must resolve it -->
             <goals>
               <goal>test-jar</goal>
             </goals>
             <configuration>
               <skip>false</skip>
               <outputDirectory>${project.build.directory}</outputDirectory>
-              <includes>
-                <include>dev/pileus/model/join/cloud/Fake*</include>
-                <include>dev/pileus/model/backup/files/ArchivedTree*</include>
-                <include>dev/pileus/model/repair/report/PlantedSecrets*</include>
-                <include>dev/pileus/model/forecast/Guest*</include>
-                <include>dev/pileus/model/forecast/Scene*</include>
-                <include>dev/pileus/model/forecast/Software*</include>
-              </includes>
+              <excludes>
+                <exclude>META-INF/services/**</exclude>
+                <exclude>junit-platform.properties</exclude>
+              </excludes>
             </configuration>
           </execution>
         </executions>

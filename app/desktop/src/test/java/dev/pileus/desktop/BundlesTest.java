@@ -27,11 +27,14 @@ import org.junit.jupiter.api.Test;
 
 class BundlesTest {
     private static final Path RESOURCES = Path.of("../../ui-fxml/src/main/resources");
-    private static final Path BUNDLES = Path.of("../model/src/main/resources/i18n");
+    private static final Path BUNDLES = Path.of("../model/core/src/main/resources/i18n");
     private static final List<Path> CODE =
             List.of(
                     Path.of("src/main/java"),
-                    Path.of("../model/src/main/java"),
+                    Path.of("../model/core/src/main/java"),
+                    Path.of("../model/admin/src/main/java"),
+                    Path.of("../model/backup/src/main/java"),
+                    Path.of("../model/operations/src/main/java"),
                     Path.of("../cli/src/main/java"));
 
     /// Configuration keys and file names that begin like message keys.

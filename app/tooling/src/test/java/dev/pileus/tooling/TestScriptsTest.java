@@ -41,11 +41,11 @@ class TestScriptsTest {
             delimiter = '|',
             textBlock =
                     """
-                    RequestWalkTest          | app/model |
+                    RequestWalkTest          | app/model/operations |
                     MapZoomIT                | app/desktop,engine/testkit | MapZoomIT.java
                     RepairIT#repairs         | engine/cli,engine/testkit,engine/server,engine/cli | RepairIT.java#repairs
                     SizesTest,raft.KillIT    | engine/base,engine/database,engine/testkit | KillIT.java
-                    SizesTest RequestW*Test  | engine/base,app/model |
+                    SizesTest RequestW*Test  | engine/base,app/model/operations |
                     """)
     void buildsWhatNamedTestsNeed(String names, String modules, @Nullable String queued) {
         var script =
