@@ -1,5 +1,5 @@
-/// User actions and the entities they apply to, shared by menus, the inspector, the command palette
-/// and keyboard shortcuts.
+/// Defines the user's commands, which menus, the inspector, the command palette and keyboard
+/// shortcuts share. Start with [Action] and its registry [Actions].
 @NullMarked
 package dev.pileus.desktop.actions;
 

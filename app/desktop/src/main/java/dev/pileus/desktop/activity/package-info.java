@@ -1,4 +1,5 @@
-/// The activity pane, which lists running operations and recent events.
+/// Shows the running operations and recent events in the activity pane, at the bottom of the
+/// window. Start with [Activity], and with [ActivityFeed], which fills it from a cluster.
 @NullMarked
 package dev.pileus.desktop.activity;
 

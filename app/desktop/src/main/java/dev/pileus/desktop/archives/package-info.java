@@ -1,4 +1,5 @@
-/// The forms and actions that export and import instances and custom volumes.
+/// Offers the actions and forms that export instances and custom volumes to files, and import such
+/// files. Start with [ExportActions].
 @NullMarked
 package dev.pileus.desktop.archives;
 

@@ -1,4 +1,5 @@
-/// The Backups view: setting up, taking, verifying, pruning and restoring backups.
+/// Shows the Backups view, and the forms that set up, take, verify, test, prune and restore
+/// backups. Start with [BackupsView] and [BackupActions].
 @NullMarked
 package dev.pileus.desktop.backup;
 

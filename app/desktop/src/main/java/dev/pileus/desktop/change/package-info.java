@@ -1,4 +1,6 @@
-/// Planned changes: the dialog that shows a change for confirmation, and its execution and outcome.
+/// Shows a planned change for confirmation, runs it in the background, and reports its outcome.
+/// Start with [PlanService], to which features hand a [Proposal], and then read
+/// [PlanDialogController].
 @NullMarked
 package dev.pileus.desktop.change;
 

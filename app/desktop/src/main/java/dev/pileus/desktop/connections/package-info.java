@@ -1,4 +1,6 @@
-/// Display texts for connections: their marks, and why one failed to open and what to do about it.
+/// Lets the user open and keep connections to clusters. The subpackage `wizard` connects, `marks`
+/// marks a cluster as production or read-only, and `sandbox` starts a cluster on this computer.
+/// This package holds only [MarkTexts], the texts of those marks.
 @NullMarked
 package dev.pileus.desktop.connections;
 

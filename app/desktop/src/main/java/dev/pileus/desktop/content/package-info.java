@@ -1,4 +1,5 @@
-/// Describes the columns of tables and the pages of the inspector, without drawing them.
+/// Describes the columns of tables and the pages of the inspector, without drawing them. Start with
+/// [Column] and [PlainPage].
 @NullMarked
 package dev.pileus.desktop.content;
 

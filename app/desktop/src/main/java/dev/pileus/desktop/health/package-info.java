@@ -1,4 +1,5 @@
-/// The Health view, its badge and its label in the top bar.
+/// Shows the Health view, its badge in the navigation and its label in the top bar. Start with
+/// [HealthWiring], which connects them to an open cluster, and [HealthView].
 @NullMarked
 package dev.pileus.desktop.health;
 

@@ -1,4 +1,5 @@
-/// The inspector panel, which shows the properties and actions of the selected entity.
+/// Shows the properties, tabs and actions of the selected entity in the inspector panel. Start with
+/// [Inspector], and with [PageBook], which opens the page for each entity.
 @NullMarked
 package dev.pileus.desktop.inspector;
 

@@ -1,4 +1,4 @@
-/// Saves the plan of a dialog as a file, and opens such a file.
+/// Saves the plan of a dialog as a file, and opens such a file. [PlanFileActions] does both.
 @NullMarked
 package dev.pileus.desktop.planfile;
 

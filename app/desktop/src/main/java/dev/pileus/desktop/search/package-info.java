@@ -1,4 +1,5 @@
-/// The command palette: finds objects, views and actions as the user types.
+/// Finds objects, views and actions for the command palette while the user types. Start with
+/// [Search], which merges the hits of the sources that features add.
 @NullMarked
 package dev.pileus.desktop.search;
 

@@ -1,5 +1,6 @@
-/// Sortable, filterable tables of the cluster's objects, whose updates keep the selection and the
-/// scroll position.
+/// Shows the cluster's objects in sortable, filterable tables, whose updates keep the selection and
+/// the scroll position. Start with [ClusterViews], which registers them, [TableDefinition], which
+/// describes one, and [EntityTable], which holds its rows.
 @NullMarked
 package dev.pileus.desktop.views;
 

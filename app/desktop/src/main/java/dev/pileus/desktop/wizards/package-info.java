@@ -1,4 +1,6 @@
-/// The framework that all wizards share: workflow, dialog and form builder.
+/// Provides the workflow, the dialog and the form builder that all wizards share. Start with
+/// [WizardWorkflow], or with [FormWorkflow] for a single page, and then read [Form], which builds a
+/// page.
 @NullMarked
 package dev.pileus.desktop.wizards;
 

@@ -1,4 +1,5 @@
-/// Extends the search to the saved clusters that are not open.
+/// Extends the search to the saved clusters that are not open. [OtherClusters] finds their members,
+/// instances and definitions by name.
 @NullMarked
 package dev.pileus.desktop.fleet.search;
 

@@ -1,4 +1,5 @@
-/// The time slider below the map: shows any recorded moment, read-only, and compares it with now.
+/// Provides the time slider below the map, which shows any recorded moment and compares it with the
+/// present. Start with [TimeSlider] and [SliderState].
 @NullMarked
 package dev.pileus.desktop.history.timeline;
 

@@ -1,4 +1,5 @@
-/// Uploading, choosing and ejecting ISO files.
+/// Lets the user upload an ISO file, choose one for a new virtual machine, and eject it. Start with
+/// [IsoActions].
 @NullMarked
 package dev.pileus.desktop.instances.iso;
 

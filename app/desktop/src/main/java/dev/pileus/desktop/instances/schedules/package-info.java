@@ -1,4 +1,5 @@
-/// The form, actions and summary of snapshot schedules.
+/// Shows and edits the snapshot schedules of instances and custom volumes. Start with
+/// [ScheduleActions] and [ScheduleWorkflow].
 @NullMarked
 package dev.pileus.desktop.instances.schedules;
 

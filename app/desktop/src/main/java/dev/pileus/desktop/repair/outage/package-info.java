@@ -1,4 +1,5 @@
-/// Shows why members are down, and offers the ways out.
+/// Shows why members are down, also while the cluster cannot be read, and offers the ways out.
+/// Start with [OutageWiring] and [DiagnosisDialog].
 @NullMarked
 package dev.pileus.desktop.repair.outage;
 

@@ -1,4 +1,5 @@
-/// Writes the window's log, and shows it and the report.
+/// Writes the window's log, and shows that log and the report for a forum post. Start with
+/// [LogFileAppender] and [ReportDialog].
 @NullMarked
 package dev.pileus.desktop.repair.report;
 

@@ -1,5 +1,5 @@
-/// The YAML editor for the configuration of members, instances, pools, networks, profiles, projects
-/// and images.
+/// Edits the configuration of what has no form, such as a member or an image, as YAML. Start with
+/// [ConfigTabs], which adds the tab to the inspector, and [ConfigEditor].
 @NullMarked
 package dev.pileus.desktop.resources.edits;
 

@@ -1,4 +1,4 @@
-/// The wizard that replaces the certificate of a cluster.
+/// Offers the wizard that replaces the certificate of a cluster. Start with [CertificateWorkflow].
 @NullMarked
 package dev.pileus.desktop.settings.certificates;
 

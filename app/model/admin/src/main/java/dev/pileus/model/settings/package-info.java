@@ -1,4 +1,7 @@
-/// The configuration of servers: which keys exist, what a change of them risks, and its plan.
+/// Tells which keys a server has and what a change of them risks, and plans that change. Start with
+/// [SettingCatalog], [SettingsRequest] and [SettingsPlan]. The subpackages cover the trusted
+/// clients (`access`), the cluster certificate (`certificates`) and the placement scriptlet
+/// (`placement`).
 @NullMarked
 package dev.pileus.model.settings;
 

@@ -1,5 +1,7 @@
-/// Maintains the live image of one cluster: immutable snapshots, the deltas between them, and their
-/// subscribers.
+/// Describes one cluster as an immutable [ClusterImage], whose changes are a [ClusterDelta] and
+/// whose objects are each named by an [Entity]. The subpackage `live` keeps the image current,
+/// `server` tells what the server can do, and `state` and `ties` derive further facts from it. The
+/// subpackages `figures` and `operations` follow resource usage and running operations.
 @NullMarked
 package dev.pileus.model.cluster;
 

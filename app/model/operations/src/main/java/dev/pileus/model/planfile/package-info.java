@@ -1,6 +1,6 @@
-/// Plans as files: a request, its cluster and the consequences that the user has reviewed.
-/// [dev.pileus.model.planfile.PlanFormat] writes and reads them, and
-/// [dev.pileus.model.planfile.PlanApplication] plans them again. Decision 0039 gives the reasons.
+/// Saves plans as files, each with a request, its cluster and the consequences that the user has
+/// reviewed. [SavedPlan] is the content of a file, [PlanFormat] writes and reads it, and
+/// [PlanApplication] plans it again. Decision 0039 gives the reasons.
 @NullMarked
 package dev.pileus.model.planfile;
 

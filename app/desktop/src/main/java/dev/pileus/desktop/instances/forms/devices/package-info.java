@@ -1,4 +1,5 @@
-/// The device list of a form, and the dialog for one device.
+/// Shows the device list of a form, and the dialog that adds or edits one device. Start with
+/// [DeviceList] and [DeviceWorkflow].
 @NullMarked
 package dev.pileus.desktop.instances.forms.devices;
 

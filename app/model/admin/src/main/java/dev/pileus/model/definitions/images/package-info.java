@@ -1,4 +1,5 @@
-/// Finds the image for an instance: in the cluster, or in the catalog of a remote.
+/// Finds the image for an instance, in the cluster or on a remote. Start with [LocalImages] for the
+/// cluster, and with [ImageRemotes] and [RemoteCatalog] for the remotes.
 @NullMarked
 package dev.pileus.model.definitions.images;
 

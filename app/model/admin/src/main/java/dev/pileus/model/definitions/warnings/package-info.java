@@ -1,4 +1,5 @@
-/// Plans changes of the warnings that servers have recorded.
+/// Groups the warnings that servers have recorded, and acknowledges or deletes them. Start with
+/// [WarningRequest], whose plan is [WarningChange].
 @NullMarked
 package dev.pileus.model.definitions.warnings;
 

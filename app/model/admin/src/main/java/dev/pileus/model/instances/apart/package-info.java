@@ -1,4 +1,6 @@
-/// What the rules that keep replicas apart mean for launches, moves and failures.
+/// Changes the rules that keep replicas apart, and tells what those rules mean for launches, moves
+/// and failures. Start with [ApartRequest], which changes a rule, and [ApartBreaks], which finds
+/// the rules that a change would break.
 @NullMarked
 package dev.pileus.model.instances.apart;
 

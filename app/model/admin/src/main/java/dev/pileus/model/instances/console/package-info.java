@@ -1,4 +1,5 @@
-/// The text and graphical consoles of instances, and the relay for an external viewer.
+/// Opens the text and graphical consoles of instances, and relays the graphical one to an external
+/// viewer. Start with [InstanceConsole].
 @NullMarked
 package dev.pileus.model.instances.console;
 

@@ -1,4 +1,5 @@
-/// ISO files as installation media of virtual machines.
+/// Uploads, finds and ejects the ISO files from which virtual machines are installed. Start with
+/// [IsoRequest].
 @NullMarked
 package dev.pileus.model.instances.iso;
 

@@ -1,4 +1,5 @@
-/// Snapshot schedules of instances and custom volumes: their meaning in words, and changes of them.
+/// Describes the snapshot schedules of instances and custom volumes in words, and changes them.
+/// Start with [SnapshotSettings] and [ScheduleRequest].
 @NullMarked
 package dev.pileus.model.instances.schedules;
 

@@ -1,4 +1,6 @@
-/// Runs evacuation and restore plans, and reports their progress and results.
+/// Runs an evacuation or a restore, and states its effects, progress and result. Start with
+/// [MaintenanceRunner] and [MaintenanceResult]. The plan is `MaintenancePlan`, in the package
+/// above.
 @NullMarked
 package dev.pileus.model.members.maintenance;
 

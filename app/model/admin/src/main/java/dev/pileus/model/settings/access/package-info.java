@@ -1,4 +1,5 @@
-/// The clients that a cluster trusts, and the plans that grant, restrict and revoke their access.
+/// Describes the clients that a cluster trusts, and plans the changes that grant, restrict and
+/// revoke their access. Start with [TrustedClient] and [AccessRequest].
 @NullMarked
 package dev.pileus.model.settings.access;
 

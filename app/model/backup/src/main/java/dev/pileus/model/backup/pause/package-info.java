@@ -1,8 +1,7 @@
-/// Pauses or stops instances around a piece of work, and always gives them back.
-///
-/// Three parties can resume an instance: the run itself (`Interruption`), its child process if the
-/// run is killed (`Watchdog`), and any later run if the computer or its link dies (`PauseMark`).
-/// Moves set the same mark, through `StopMarks`.
+/// Pauses or stops instances around a piece of work, and always resumes them. The run itself does
+/// that through its [Interruption], its child process ([Watchdog]) does it if the run is killed,
+/// and any later run does it by the instance's `PauseMark` if the computer or its link dies. Moves
+/// set the same mark, through `MarkedStop`.
 @NullMarked
 package dev.pileus.model.backup.pause;
 

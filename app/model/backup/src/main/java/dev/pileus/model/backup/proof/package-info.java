@@ -1,5 +1,5 @@
-/// Tests backups by restoring and starting their instances in a scratch project. `BackupProof` is
-/// the entry point, and `Isolation` decides what a restored instance may have.
+/// Tests backups by restoring and starting their instances in a scratch project. Start with the
+/// request [BackupProof], and with [Isolation], which decides what a restored instance may have.
 @NullMarked
 package dev.pileus.model.backup.proof;
 

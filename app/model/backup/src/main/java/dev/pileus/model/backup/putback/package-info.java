@@ -1,5 +1,5 @@
-/// Puts files of a backup back into an instance. `InstanceCopy` finds the backups, `PutBackRequest`
-/// is the entry point, `FileComparison` decides what is written, and `PutBackTask` writes it.
+/// Puts files of a backup back into an instance. Start with [PutBackRequest]; [FileComparison]
+/// decides what is written, and [PutBackTask] writes it.
 @NullMarked
 package dev.pileus.model.backup.putback;
 

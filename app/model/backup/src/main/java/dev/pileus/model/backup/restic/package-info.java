@@ -1,4 +1,5 @@
-/// Backups in a restic repository, through the installed program.
+/// Stores backups in a restic repository, through the installed program. Start with [ResticStore],
+/// and with [Restic], which holds the program's commands.
 @NullMarked
 package dev.pileus.model.backup.restic;
 

@@ -1,5 +1,6 @@
-/// Restores backups. `RestoreRequest` is the entry point; `TargetCheck` and `ArchiveImport` also
-/// serve copies between clusters.
+/// Restores instances, volumes, definitions and settings from backups, also into another cluster.
+/// Start with [RestoreRequest] and [RestorePlanner]. Copies between clusters share its checks of
+/// the target and its [ArchiveImport].
 @NullMarked
 package dev.pileus.model.backup.restore;
 

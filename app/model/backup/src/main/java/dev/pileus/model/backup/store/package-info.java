@@ -1,4 +1,5 @@
-/// The format of backups, the interface of their stores, and the store in a local folder.
+/// Defines the format of backups and the interface of their stores, and implements the store in a
+/// local folder. Start with [BackupManifest], [BackupStore] and [BackupFolder].
 @NullMarked
 package dev.pileus.model.backup.store;
 

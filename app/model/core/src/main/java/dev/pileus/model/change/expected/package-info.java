@@ -1,4 +1,5 @@
-/// The expected results that several features share: of instances, members and votes.
+/// Holds the expected results that several features share: those of instances, members and votes.
+/// Start with [ExpectedInstance], which checks an instance's member and power state.
 @NullMarked
 package dev.pileus.model.change.expected;
 

@@ -1,6 +1,6 @@
-/// Tells what the connected server can do, from its API extensions and its product. The differences
-/// in evacuation and restore are in `ServerRules` of the package `plan`, and further questions in
-/// `InternalCapabilities`.
+/// Tells what the connected server can do, from its API extensions, its storage drivers and its
+/// product. Start with [Capabilities], which has a part for each subject. The differences in
+/// evacuation and restore are in `ServerRules`.
 @NullMarked
 package dev.pileus.model.cluster.server;
 

@@ -1,5 +1,6 @@
-/// What ties an instance to its member: the decision for each device type and network key, and the
-/// state of the bridges, of which each member has its own.
+/// Tells what ties an instance to its member: devices, local volumes, root disks and the forwards
+/// of a member's bridge. Start with [DeviceTie] and [NetworkTie], which hold the decision for each
+/// device type and network key.
 @NullMarked
 package dev.pileus.model.cluster.ties;
 

@@ -1,4 +1,5 @@
-/// The postconditions that an object exists, is gone, or has the values that were sent.
+/// Provides the postconditions that an object exists, is gone, or has the values that were sent.
+/// Start with [Stored], which stands for one such object on a server.
 @NullMarked
 package dev.pileus.model.resources.stored;
 

@@ -1,5 +1,5 @@
-/// Estimates whether the other members have room for the instances of each failure domain. Start at
-/// `DomainCapacity`.
+/// Estimates whether the other members have room for the instances of each failure domain. Start
+/// with [DomainCapacity].
 @NullMarked
 package dev.pileus.model.health.capacity;
 

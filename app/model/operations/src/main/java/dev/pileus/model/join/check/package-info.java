@@ -1,4 +1,5 @@
-/// Compares a server with the cluster before it joins.
+/// Compares a server with the cluster before it joins: its identity, address, interfaces, pools and
+/// data. Each result is a [JoinCheck]. Start with that record and with [IdentityChecks].
 @NullMarked
 package dev.pileus.model.join.check;
 

@@ -1,5 +1,6 @@
-/// The model of the wizard that builds a cluster from nearby servers: the search for servers, the
-/// user's settings for the new cluster, their review and the progress of the build.
+/// Holds the model of the wizard that builds a cluster from nearby servers. Start with
+/// [NearbyServers] for the servers that were found, [CloudChoices] for the user's settings, and
+/// [BuildProgress] for the build.
 @NullMarked
 package dev.pileus.model.join.cloud;
 

@@ -1,4 +1,5 @@
-/// What a member holds, and where each part of it comes back from.
+/// Reads what a dead member or a standalone server holds, and decides where each part of it comes
+/// back from after a join. Start with [MemberRecords] and [DataOrigins].
 @NullMarked
 package dev.pileus.model.join.data;
 

@@ -1,4 +1,5 @@
-/// Reaches and reads a server that is about to join.
+/// Reaches and reads a server that is about to join, and sends it the request to do so. Start with
+/// [JoiningServer], [ServerSurvey] and [JoinSender].
 @NullMarked
 package dev.pileus.model.join.server;
 

@@ -1,5 +1,6 @@
-/// Tracks servers that join a cluster: pending tokens, the progress of each join, and the commands
-/// to run on the server.
+/// Adds a member by a join token, which is used either by hand on the server or through that
+/// server's API, and forms a new cluster on a standalone server. Start with [JoinPlan] and
+/// [JoinRunner] for a join, and with [FormationRequest] for a new cluster.
 @NullMarked
 package dev.pileus.model.join.token;
 

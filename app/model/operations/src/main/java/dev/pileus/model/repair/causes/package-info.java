@@ -1,4 +1,5 @@
-/// The reasons why a member can be down, each with the evidence that it needs.
+/// Holds one class for each reason why a member can be down, with the evidence that it needs. Start
+/// with [OutageCause] and its registry [OutageCauses].
 @NullMarked
 package dev.pileus.model.repair.causes;
 

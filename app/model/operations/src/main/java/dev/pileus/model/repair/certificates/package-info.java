@@ -1,4 +1,5 @@
-/// The replacement of the cluster certificate, as the window and plan files request it.
+/// Holds the request that replaces the cluster certificate, for the window and for plan files.
+/// [ClusterCertificateRequest] is its only class.
 @NullMarked
 package dev.pileus.model.repair.certificates;
 

@@ -1,4 +1,5 @@
-/// Finds out why members are down, also while the cluster cannot be read.
+/// Finds out why members are down, also while the cluster cannot be read. Start with
+/// [DiagnosisService], which returns a [ClusterDiagnosis].
 @NullMarked
 package dev.pileus.model.repair.diagnosis;
 

@@ -1,5 +1,6 @@
 /// Holds the request and the state of a rolling maintenance, and the file that stores them. Record
-/// components and enum constants here are part of that file's format.
+/// components and enum constants here are part of that file's format. Start with [RollingRequest],
+/// [RunState] and [RunStore].
 @NullMarked
 package dev.pileus.model.rolling.state;
 

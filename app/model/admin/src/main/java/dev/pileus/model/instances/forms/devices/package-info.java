@@ -1,4 +1,5 @@
-/// The devices of instances and profiles, as forms show and edit them.
+/// Describes the devices of instances and profiles, as forms show and edit them. Start with
+/// [DeviceKind] and [DeviceDraft].
 @NullMarked
 package dev.pileus.model.instances.forms.devices;
 
