@@ -1,4 +1,6 @@
-/// One mechanism for each job that all modules have.
+/// Provides the plumbing that all modules share, with one class for each job, such as running a
+/// program, writing a file or parsing a size. Start with [Subprocess] and [DurableFiles]. The
+/// subpackage `tar` reads and rewrites tarballs.
 @NullMarked
 package dev.pileus.base;
 

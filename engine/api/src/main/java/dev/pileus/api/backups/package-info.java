@@ -1,4 +1,5 @@
-/// What the console and the engine both know about backup archives. Not offered to other programs.
+/// Holds what the console and the engine both know about backup archives. [BackupMetadata] converts
+/// the description that newer versions of LXD write to the format that every server reads.
 @NullMarked
 package dev.pileus.api.backups;
 

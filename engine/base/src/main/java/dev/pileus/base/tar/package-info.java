@@ -1,4 +1,5 @@
-/// Reads tarballs without unpacking them, in agreement with GNU tar.
+/// Reads and rewrites tarballs without unpacking them, in agreement with GNU tar. Start with
+/// [TarReader] and [TarRewriter].
 @NullMarked
 package dev.pileus.base.tar;
 

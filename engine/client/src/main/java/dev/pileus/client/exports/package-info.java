@@ -1,4 +1,5 @@
-/// The parts of an export whose caller reads the archive itself.
+/// Describes an export whose caller reads the archive itself. [ExportSource] names what is
+/// exported, and a [DownloadReader] consumes it as it arrives.
 @NullMarked
 package dev.pileus.client.exports;
 

@@ -1,4 +1,6 @@
-/// Finds and downloads images on remote servers, over simplestreams or the REST API.
+/// Lists, finds and downloads the images of remote servers, over simplestreams or the REST API.
+/// Start with [ImageListing], which lists what a server offers, and [OfferedImage], which finds and
+/// fetches one image.
 @NullMarked
 package dev.pileus.client.images;
 

@@ -1,4 +1,5 @@
-/// Single sign-on with OpenID Connect: the device flow, the token store and refreshing.
+/// Implements single sign-on with OpenID Connect. [DeviceFlow] logs in, [LoginFile] stores the
+/// tokens, and [LoginSession] keeps them fresh.
 @NullMarked
 package dev.pileus.client.login;
 

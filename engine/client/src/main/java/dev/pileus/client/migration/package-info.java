@@ -1,4 +1,5 @@
-/// Copies of instances between separate servers.
+/// Copies instances between separate servers of one product. [MigrationApi] starts the two ends of
+/// a copy, and [MigrationRelay] passes their messages on.
 @NullMarked
 package dev.pileus.client.migration;
 

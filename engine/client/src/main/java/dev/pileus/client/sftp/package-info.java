@@ -1,4 +1,5 @@
-/// The SFTP endpoint of instances.
+/// Reads and writes the files of an instance through its SFTP endpoint. Start with [SftpClient];
+/// [FileOverwrite] gives a file new content in place.
 @NullMarked
 package dev.pileus.client.sftp;
 

@@ -1,4 +1,6 @@
-/// The identity and access level of a request's sender.
+/// Describes the sender of a request, and limits what a restricted one may make the host do.
+/// [Caller] holds the identity and access level, and [CompressionLimits] bounds the compressors
+/// that a restricted client starts.
 @NullMarked
 package dev.pileus.domain.caller;
 

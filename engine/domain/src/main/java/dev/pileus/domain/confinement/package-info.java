@@ -1,4 +1,5 @@
-/// Warnings about hosts and containers that lack AppArmor or seccomp.
+/// Warns of hosts and containers that lack AppArmor or seccomp. [Confinement] reports what a host
+/// provides, and [ConfinementWarnings] keeps the warnings open.
 @NullMarked
 package dev.pileus.domain.confinement;
 

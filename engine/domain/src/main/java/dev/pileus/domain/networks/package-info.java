@@ -1,4 +1,6 @@
-/// Networks: definitions, two-phase creation, and the host's unmanaged interfaces (contract 14).
+/// Manages networks with their two-phase creation, forwards and warnings, and lists the host's
+/// unmanaged interfaces (contract 14). Start with [NetworksService], and with [NetworkHost], which
+/// keeps this member's host in line through a [NetworkDriver] for each type.
 @NullMarked
 package dev.pileus.domain.networks;
 

@@ -1,4 +1,5 @@
-/// Profiles, and the validation of instance configuration keys and devices (contract 18).
+/// Manages profiles, and validates and parses the configuration keys and devices of instances
+/// (contract 18). Start with [ProfilesService], [InstanceOptions] and [DeviceOptions].
 @NullMarked
 package dev.pileus.domain.profiles;
 

@@ -1,4 +1,5 @@
-/// Warnings about sizes of disks that their pool cannot enforce.
+/// Warns of disk sizes that their pool cannot enforce. [SizeWarnings] keeps a warning open for each
+/// such pool.
 @NullMarked
 package dev.pileus.domain.quotas;
 

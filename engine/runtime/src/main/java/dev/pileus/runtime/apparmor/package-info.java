@@ -1,4 +1,5 @@
-/// AppArmor profiles for containers, and for the host programs that read untrusted input.
+/// Writes and loads the AppArmor profiles for containers, and for the host programs that read
+/// untrusted input. Start with [AppArmor], and then read [ContainerProfile] or [ProgramProfile].
 @NullMarked
 package dev.pileus.runtime.apparmor;
 

@@ -1,5 +1,6 @@
-/// Workarounds for bugs and gaps in Apache Ratis 3.3.0. These further ones cannot be separated from
-/// the replication logic and are in `dev.pileus.database.raft`:
+/// Works around bugs and gaps in Apache Ratis 3.3.0, by replacing parts of it or through its
+/// [PrivateFields]. Start with [TornTail] or [VoteResponder]. These further workarounds cannot be
+/// separated from the replication logic and are in `dev.pileus.database.raft`:
 ///
 /// - `GroupView.hasWrongConnections`: a leader keeps obsolete connections or closes needed ones
 /// - `GroupView.fitsItsRole`: a voter that became a stand-by, or the reverse, keeps its old role

@@ -1,4 +1,6 @@
-/// Changes to existing instances and their snapshots, and their supervision and recovery.
+/// Changes existing instances and their snapshots, and supervises and recovers them. Start with
+/// [InstancesService] and [SnapshotsService], and with [InstanceSupervisor], which follows this
+/// member's instances.
 @NullMarked
 package dev.pileus.domain.instances.lifecycle;
 
