@@ -9,7 +9,7 @@ import java.security.cert.X509Certificate;
 import java.util.Locale;
 import java.util.Optional;
 
-/// The reason why a server cannot be read, as a closed set of cases that the desktop localises.
+/// The reason why a server cannot be read, as a closed set of cases that `LinkTexts` localises.
 /// `words` is the original message of the server or the system, shown as details.
 public sealed interface Trouble {
     String words();

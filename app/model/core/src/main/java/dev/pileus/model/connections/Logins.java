@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 /// Logs in to clusters with single sign-on, and out again. Connections to one cluster share its
 /// login, and those that are open use a new one at once. Blocks. Thread-safe.
 public final class Logins {
-    /// Stands for single sign-on among the released choices. These files are never opened.
+    /// Stands for single sign-on as an [IdentityChoice]. These files are never opened.
     static final IdentityChoice CHOICE =
             new IdentityChoice.Files(new IdentityFiles(Path.of("oidc"), Path.of("oidc")));
 

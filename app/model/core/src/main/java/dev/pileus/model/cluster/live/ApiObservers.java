@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
 
-/// The registry of all [ApiObserver]s. Those of packages that depend on the store are services.
+/// The registry of all [ApiObserver]s. Those of the subjects above `cluster` are services.
 public final class ApiObservers {
     public static final List<ApiObserver> ALL =
             Stream.concat(

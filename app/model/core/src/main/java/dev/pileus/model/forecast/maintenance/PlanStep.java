@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 /// @param command the equivalent stock client command, quoted for a POSIX shell
 public record PlanStep(Sentence sentence, String command) {
 
-    /// The action of a step as data, from which the desktop builds a localised text.
+    /// The action of a step as data, from which `MaintenanceRunner` builds the request.
     public sealed interface Sentence {
         String member();
 
