@@ -27,8 +27,8 @@ public record JoinSender(ServerApi server, JoinToken token, Duration timeout) {
         /// The server has rejected the join or given it up. Only then is it safe to clean up.
         record Refused(Phrase why) implements End {}
 
-        /// The request has failed in another way, or the server has forgotten the join and is still
-        /// standalone.
+        /// The request has failed in another way, the join was cancelled, or the server has
+        /// forgotten it and is still standalone.
         record BrokenOff(Phrase why) implements End {}
 
         /// The join has begun, and may still succeed.
@@ -62,8 +62,8 @@ public record JoinSender(ServerApi server, JoinToken token, Duration timeout) {
     End judge(OperationEnd end) {
         return switch (end) {
             case OperationEnd.Done _ -> new End.Joined();
-            case OperationEnd.Failed _, OperationEnd.Cancelled _ ->
-                    new End.Refused(end.problem().orElseThrow());
+            case OperationEnd.Failed _ -> new End.Refused(end.problem().orElseThrow());
+            case OperationEnd.Cancelled _ -> new End.BrokenOff(end.problem().orElseThrow());
             case OperationEnd.TimedOut _ ->
                     new End.Unconfirmed(Phrase.of("join.here.late", timeout));
             case OperationEnd.Lost(var cause, _) ->

@@ -64,6 +64,12 @@ class JoinSenderTest {
     }
 
     @Test
+    void aCancelledJoinAllowsNoCleanUp() {
+        assertThat(sender.judge(new OperationEnd.Cancelled()))
+                .isEqualTo(new End.BrokenOff(Phrase.of("plan.stopped")));
+    }
+
+    @Test
     void aJoinThatOutlastsTheWaitIsNoSuccess() {
         assertThat(sender.judge(new OperationEnd.TimedOut(JOIN)))
                 .isInstanceOf(End.Unconfirmed.class);
