@@ -121,22 +121,26 @@ public record PowerChange(
     public List<Effect> effects(ClusterImage image) {
         var failures = failedRestarts(image);
         var failing = failures.stream().map(Effect::subject).collect(Collectors.toSet());
+        var ephemeral = Set.copyOf(deleted);
         var effects = new ArrayList<Effect>();
         for (var instance : instances) {
-            if (!failing.contains(Affected.of(instance))) {
-                effect(instance, image).ifPresent(effects::add);
+            if (ephemeral.contains(instance.title())) {
+                effects.add(loss(instance, image));
+            } else if (!failing.contains(Affected.of(instance))) {
+                outage(Affected.of(instance)).ifPresent(effects::add);
             }
         }
         effects.addAll(failures);
         return effects;
     }
 
-    private Optional<Effect> effect(InstanceKey instance, ClusterImage image) {
-        var subject = Affected.of(instance);
-        if (deleted.contains(instance.title())) {
-            var loss = Effect.deleted(subject).destroying(instance, image);
-            return Optional.of(loss.because(Phrase.of("instances.effect.ephemeral")));
-        }
+    private static Effect loss(InstanceKey instance, ClusterImage image) {
+        return Effect.deleted(Affected.of(instance))
+                .destroying(instance, image)
+                .because(Phrase.of("instances.effect.ephemeral"));
+    }
+
+    private Optional<Effect> outage(Affected subject) {
         Optional<Effect> outage =
                 switch (power) {
                     case STOP -> Optional.of(Effect.stopped(subject));

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
+import dev.pileus.api.Product;
 import dev.pileus.api.StatusCode;
 import dev.pileus.model.change.PlanCase;
 import dev.pileus.model.change.PlanFacts;
@@ -17,13 +18,16 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.Scene;
+import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.instances.PowerChange.Power;
 import dev.pileus.model.text.Remark;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -101,6 +105,21 @@ class PowerRequestTest {
     @MethodSource("plans")
     void showsWhatWillHappen(PlanCase row) {
         row.check();
+    }
+
+    @Test
+    @Timeout(20)
+    void findsTheLossesOfManyEphemeralInstancesInLinearTime() {
+        var keys =
+                IntStream.range(0, 200_000)
+                        .mapToObj(index -> new InstanceKey("default", "job" + index))
+                        .toList();
+        var titles = keys.stream().map(InstanceKey::title).toList();
+        var commands = new StockCommands(Product.INCUS, "");
+
+        var plan = new PowerChange(PowerChange.Power.STOP, keys, false, titles, commands);
+
+        assertThat(plan.isDestructive()).isTrue();
     }
 
     @Test

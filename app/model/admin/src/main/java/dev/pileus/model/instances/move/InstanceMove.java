@@ -290,6 +290,13 @@ public record InstanceMove(
         return hindrances.stream().map(one -> new Remark(Tone.DANGER, one.text())).toList();
     }
 
+    /// Returns whether a move is a rescue. The effects say the same, but each move searches all
+    /// risks for its own, which takes seconds for thousands of replicas.
+    @Override
+    public boolean isDestructive() {
+        return moves.stream().anyMatch(move -> move.manner().isRescue());
+    }
+
     /// Asks the user to confirm that the unreachable source members are powered off: a member that
     /// is only cut off still writes to the shared disks.
     @Override

@@ -13,14 +13,19 @@ import dev.pileus.model.forecast.RecordedMachines;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.forecast.StockCommands;
+import dev.pileus.model.forecast.start.Hazard;
+import dev.pileus.model.forecast.start.StartRisk;
 import dev.pileus.model.instances.move.InstanceMove.Hindrance;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -56,6 +61,20 @@ class InstanceMoveTest {
 
     private static InstanceMove back(InstanceMove there, Instance... now) {
         return back(there, cluster(List.of(now)));
+    }
+
+    @Test
+    @Timeout(20)
+    void tellsWhetherItIsDestructiveWithoutSearchingTheRisksForEachMove() {
+        var single = move(stopped("web", "node1"));
+        var other = List.of(new InstanceKey("default", "db"));
+        var risk = StartRisk.ofReplicas(Hazard.REPLICAS_TOGETHER, "db", other, List.of("node4"));
+        var risks = new MoveRisks(Collections.nCopies(100_000, risk), Optional.empty());
+        var moves = Collections.nCopies(100_000, single.moves().getFirst().with(risks));
+
+        var plan = new InstanceMove(moves, single.targets(), List.of(), COMMANDS, List.of());
+
+        assertThat(plan.isDestructive()).isFalse();
     }
 
     @Test
