@@ -105,7 +105,7 @@ final class ConnectErrors {
                         ConnectionNames.addressOf(unusable.connection()),
                         words);
         return switch (unusable.connection().identity()) {
-            case IdentityChoice.Own _ -> said;
+            case IdentityChoice.Own _, IdentityChoice.SignOn _ -> said;
             case IdentityChoice.Files _ ->
                     new WizardError(
                             said.headline(),

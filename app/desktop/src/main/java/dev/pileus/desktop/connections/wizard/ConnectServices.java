@@ -82,7 +82,7 @@ public record ConnectServices(
 
     IdentityFiles files(SavedConnection connection) {
         return switch (connection.identity()) {
-            case IdentityChoice.Own _ -> own.files();
+            case IdentityChoice.Own _, IdentityChoice.SignOn _ -> own.files();
             case IdentityChoice.Files(var files) -> files;
         };
     }

@@ -122,7 +122,7 @@ final class ConnectionEntry {
                         pin -> entry.put(FINGERPRINT, pin.hex()), () -> entry.remove(FINGERPRINT));
         switch (connection.identity()) {
             case IdentityChoice.Own own -> entry.remove(IDENTITY);
-            case IdentityChoice.Files _ when Logins.isUsedBy(connection) ->
+            case IdentityChoice.SignOn _ ->
                     entry.putObject(IDENTITY).put(TYPE, OIDC);
             case IdentityChoice.Files(IdentityFiles files) -> {
                 var identity = entry.putObject(IDENTITY);
@@ -147,7 +147,7 @@ final class ConnectionEntry {
             return new IdentityChoice.Own();
         }
         if (text(identity, TYPE).equals(Optional.of(OIDC))) {
-            return Logins.CHOICE;
+            return new IdentityChoice.SignOn();
         }
         var certificate = Path.of(text(identity, CERTIFICATE).orElse(""));
         var key = Path.of(text(identity, KEY).orElse(""));

@@ -47,7 +47,7 @@ final class Identities {
         return switch (connection.identity()) {
             case IdentityChoice.Own _ -> own.files();
             // Serves the Ceph services, which know only certificates.
-            case IdentityChoice.Files _ when Logins.isUsedBy(connection) -> own.files();
+            case IdentityChoice.SignOn _ -> own.files();
             case IdentityChoice.Files(var files) -> files;
         };
     }

@@ -35,10 +35,6 @@ import org.slf4j.LoggerFactory;
 /// Logs in to clusters with single sign-on, and out again. Connections to one cluster share its
 /// login, and those that are open use a new one at once. Blocks. Thread-safe.
 public final class Logins {
-    /// Stands for single sign-on as an [IdentityChoice]. These files are never opened.
-    static final IdentityChoice CHOICE =
-            new IdentityChoice.Files(new IdentityFiles(Path.of("oidc"), Path.of("oidc")));
-
     private static final Logger LOG = LoggerFactory.getLogger(Logins.class);
 
     private final Path directory;
@@ -73,12 +69,12 @@ public final class Logins {
     }
 
     public static boolean isUsedBy(SavedConnection connection) {
-        return connection.identity().equals(CHOICE);
+        return connection.identity() instanceof IdentityChoice.SignOn;
     }
 
     /// Returns a copy that uses single sign-on instead of a client certificate.
     public static SavedConnection using(SavedConnection connection) {
-        return connection.presenting(CHOICE);
+        return connection.presenting(new IdentityChoice.SignOn());
     }
 
     /// Returns whether only a new login helps; false while the provider is merely unavailable.

@@ -40,7 +40,7 @@ public record JobAccess(String target, Optional<String> route, Optional<String> 
         boolean named =
                 book.named(saved.name()).isPresent()
                         || (first instanceof Endpoint.Https
-                                && saved.identity() instanceof IdentityChoice.Files);
+                                && !(saved.identity() instanceof IdentityChoice.Own));
         return new JobAccess(
                 typed.filter(one -> !(one instanceof Target.Address))
                         .map(Object::toString)
