@@ -28,18 +28,24 @@ public record ConfigKeys(Map<String, Map<String, Group>> configs) {
     ///
     /// @param type `string`, `bool`, `integer`, …; may be empty
     /// @param scope `local` when it differs per member, else `global` or empty
+    /// @param liveUpdate whether a change applies to a running instance, in the server's words
+    /// @param condition where the key applies, in the server's words
     public record Key(
             String type,
             String scope,
             @JsonProperty("shortdesc") String summary,
             @JsonProperty("default") String defaultValue,
-            @JsonProperty("defaultdesc") String defaultText) {
+            @JsonProperty("defaultdesc") String defaultText,
+            @JsonProperty("liveupdate") String liveUpdate,
+            String condition) {
         public Key {
             type = Absent.text(type);
             scope = Absent.text(scope);
             summary = Absent.text(summary);
             defaultValue = Absent.text(defaultValue);
             defaultText = Absent.text(defaultText);
+            liveUpdate = Absent.text(liveUpdate);
+            condition = Absent.text(condition);
         }
     }
 }

@@ -82,6 +82,8 @@ class ClusterSettingsIT {
                                         "local",
                                         "No effect: there is no BGP server",
                                         "",
+                                        "",
+                                        "",
                                         "")));
 
         cluster.client("config", "set", "--target", "m2", "core.bgp_routerid=192.0.2.1");

@@ -1,10 +1,10 @@
 package dev.pileus.desktop.instances.forms;
 
+import dev.pileus.api.ConfigKeys;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.shell.Content;
 import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.instances.forms.FormTarget;
-import dev.pileus.model.instances.forms.KeyMetadata;
 import dev.pileus.model.resources.edits.SharedEdit;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,8 +20,7 @@ public final class ConfigForms {
     private final ClusterContext context;
     private final Map<Subject, FormEditor> editors = new HashMap<>();
     private final List<Function<FormEditor, Content>> parts = new ArrayList<>();
-    private final ObjectProperty<KeyMetadata> metadata =
-            new SimpleObjectProperty<>(KeyMetadata.NONE);
+    private final ObjectProperty<ConfigKeys> metadata = new SimpleObjectProperty<>(ConfigKeys.NONE);
     private boolean requested;
 
     public ConfigForms(ClusterContext context) {
@@ -60,13 +59,15 @@ public final class ConfigForms {
     }
 
     /// Returns the metadata known so far. The first call begins to read it.
-    KeyMetadata metadata() {
-        var capabilities = context.image().capabilities();
-        if (!requested && capabilities.describesKeys() && metadata.get().equals(KeyMetadata.NONE)) {
+    ConfigKeys metadata() {
+        var image = context.image();
+        if (!requested
+                && image.capabilities().describesKeys()
+                && metadata.get().equals(ConfigKeys.NONE)) {
             requested = true;
             context.start(
                     "read the keys for the search",
-                    () -> KeyMetadata.read(context.server(), capabilities),
+                    () -> context.server().server().configKeys(image.server()),
                     metadata::set,
                     _ -> {
                         // The search keeps the common keys. A form reads again and reports the

@@ -1,5 +1,6 @@
 package dev.pileus.desktop.instances.forms;
 
+import dev.pileus.api.ConfigKeys;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.model.change.ErrorTexts;
@@ -12,7 +13,6 @@ import dev.pileus.model.instances.forms.FormCatalog;
 import dev.pileus.model.instances.forms.FormDraft;
 import dev.pileus.model.instances.forms.FormTarget;
 import dev.pileus.model.instances.forms.FormYaml;
-import dev.pileus.model.instances.forms.KeyMetadata;
 import dev.pileus.model.instances.forms.ProjectQuota;
 import dev.pileus.model.resources.FieldChange;
 import dev.pileus.model.resources.SharedConfig;
@@ -35,7 +35,7 @@ import javafx.beans.value.ObservableValue;
 public final class FormEditor {
     private final FormTarget<?, ?, ?> target;
     private final ClusterContext context;
-    private final ObjectProperty<KeyMetadata> metadata;
+    private final ObjectProperty<ConfigKeys> metadata;
     private final ObjectProperty<ConfigForm> form = new SimpleObjectProperty<>();
     private final ObjectProperty<Place> place = new SimpleObjectProperty<>(new Place("", "", ""));
     private final Set<String> readMembers = new HashSet<>();
@@ -57,7 +57,7 @@ public final class FormEditor {
     FormEditor(
             FormTarget<?, ?, ?> target,
             ClusterContext context,
-            ObjectProperty<KeyMetadata> metadata) {
+            ObjectProperty<ConfigKeys> metadata) {
         this.target = target;
         this.context = context;
         this.metadata = metadata;
@@ -117,10 +117,11 @@ public final class FormEditor {
         unread = Optional.empty();
         var server = context.server();
         var capabilities = context.image().capabilities();
+        var described = context.image().server();
         var subject = target.subject();
-        if (capabilities.describesKeys() && metadata.get().equals(KeyMetadata.NONE)) {
+        if (capabilities.describesKeys() && metadata.get().equals(ConfigKeys.NONE)) {
             load(
-                    () -> KeyMetadata.read(server, capabilities),
+                    () -> server.server().configKeys(described),
                     read -> {
                         metadata.set(read);
                         readMembers();

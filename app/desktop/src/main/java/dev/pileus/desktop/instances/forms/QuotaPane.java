@@ -1,5 +1,6 @@
 package dev.pileus.desktop.instances.forms;
 
+import dev.pileus.api.ConfigKeys;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.inspector.DetailPage;
@@ -9,7 +10,6 @@ import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.instances.forms.FormCatalog;
 import dev.pileus.model.instances.forms.FormKey;
 import dev.pileus.model.instances.forms.FormTarget;
-import dev.pileus.model.instances.forms.KeyMetadata;
 import dev.pileus.model.instances.forms.ProjectQuota;
 import dev.pileus.model.resources.ResourceKinds;
 import dev.pileus.model.text.Messages;
@@ -25,7 +25,7 @@ record QuotaPane(ClusterContext context, Subject project) implements Content {
                 context.cluster().image().map(image -> ResourceKinds.PROJECT.find(project, image));
         var catalog =
                 new FormCatalog(
-                        FormTarget.of(project).orElseThrow(), KeyMetadata.NONE, context.image());
+                        FormTarget.of(project).orElseThrow(), ConfigKeys.NONE, context.image());
         return DetailPage.of(
                 DetailPage.list(
                         context.tasks(),

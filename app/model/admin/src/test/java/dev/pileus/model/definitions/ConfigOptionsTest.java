@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class ConfigOptionsTest {
     private static final ConfigKeys.Key PLAIN =
-            new ConfigKeys.Key("string", "", "What it is", "", "");
+            new ConfigKeys.Key("string", "", "What it is", "", "", "", "");
 
     /// Some versions of Incus, and LXD, tell the keys without it.
     @Test
@@ -57,8 +57,8 @@ class ConfigOptionsTest {
 
     @Test
     void knowsTheTypesThatTheServerTells() {
-        var nat = new ConfigKeys.Key("bool", "", "Whether it is hidden", "", "");
-        var mtu = new ConfigKeys.Key("integer", "", "Size of packets", "", "");
+        var nat = new ConfigKeys.Key("bool", "", "Whether it is hidden", "", "", "", "");
+        var mtu = new ConfigKeys.Key("integer", "", "Size of packets", "", "", "", "");
         var group = new Group(List.of(Map.of("ipv4.nat", nat), Map.of("bridge.mtu", mtu)));
         var told = new ConfigKeys(Map.of("network_bridge", Map.of("common", group)));
 

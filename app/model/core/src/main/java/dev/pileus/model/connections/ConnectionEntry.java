@@ -122,8 +122,7 @@ final class ConnectionEntry {
                         pin -> entry.put(FINGERPRINT, pin.hex()), () -> entry.remove(FINGERPRINT));
         switch (connection.identity()) {
             case IdentityChoice.Own own -> entry.remove(IDENTITY);
-            case IdentityChoice.SignOn _ ->
-                    entry.putObject(IDENTITY).put(TYPE, OIDC);
+            case IdentityChoice.SignOn _ -> entry.putObject(IDENTITY).put(TYPE, OIDC);
             case IdentityChoice.Files(IdentityFiles files) -> {
                 var identity = entry.putObject(IDENTITY);
                 identity.put(CERTIFICATE, files.certificate().toString());

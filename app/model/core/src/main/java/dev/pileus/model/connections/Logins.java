@@ -17,7 +17,6 @@ import dev.pileus.model.connections.CommandLineLogin.LoginException;
 import dev.pileus.model.text.LoginTexts;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.Fingerprint;
-import dev.pileus.trust.IdentityFiles;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

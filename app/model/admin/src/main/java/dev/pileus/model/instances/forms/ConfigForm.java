@@ -1,5 +1,6 @@
 package dev.pileus.model.instances.forms;
 
+import dev.pileus.api.ConfigKeys;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Profile;
 import dev.pileus.api.StatusCode;
@@ -29,7 +30,7 @@ public final class ConfigForm {
 
     private final FormTarget<?, ?, ?> target;
     private final FormDraft draft;
-    private final KeyMetadata metadata;
+    private final ConfigKeys metadata;
     private final ClusterImage image;
     private final FormCatalog catalog;
     private final SharedConfig edited;
@@ -44,7 +45,7 @@ public final class ConfigForm {
     }
 
     public ConfigForm(
-            FormTarget<?, ?, ?> target, FormDraft draft, KeyMetadata metadata, ClusterImage image) {
+            FormTarget<?, ?, ?> target, FormDraft draft, ConfigKeys metadata, ClusterImage image) {
         this.target = target;
         this.draft = draft;
         this.metadata = metadata;
@@ -76,7 +77,7 @@ public final class ConfigForm {
         return draft;
     }
 
-    public KeyMetadata metadata() {
+    public ConfigKeys metadata() {
         return metadata;
     }
 

@@ -1,5 +1,6 @@
 package dev.pileus.model.instances.forms;
 
+import dev.pileus.api.ConfigKeys;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.definitions.ConfigOptions;
 import dev.pileus.model.settings.KeyTemplates;
@@ -22,7 +23,7 @@ public final class FormCatalog {
     private final List<FormKey> templates;
     private final boolean clustered;
 
-    public FormCatalog(FormTarget<?, ?, ?> target, KeyMetadata metadata, ClusterImage image) {
+    public FormCatalog(FormTarget<?, ?, ?> target, ConfigKeys metadata, ClusterImage image) {
         clustered = image.cluster().enabled();
         var type = target.type(image);
         var told = new TreeMap<String, FormKey>();
@@ -43,12 +44,12 @@ public final class FormCatalog {
     }
 
     private static Stream<FormKey> described(
-            FormTarget.Scope scope, String type, KeyMetadata metadata) {
+            FormTarget.Scope scope, String type, ConfigKeys metadata) {
         return switch (scope) {
             case NETWORK, STORAGE ->
-                    ConfigOptions.of(metadata.plain(), scope.id(), type).stream().map(FormKey::of);
+                    ConfigOptions.of(metadata, scope.id(), type).stream().map(FormKey::of);
             case INSTANCE, PROJECT -> {
-                var told = metadata.keys(scope.id());
+                var told = FormKey.described(metadata, scope.id());
                 yield told.isEmpty()
                         ? CommonKey.of(scope).stream()
                                 .filter(CommonKey::predatesMetadata)

@@ -1,5 +1,6 @@
 package dev.pileus.model.instances.forms;
 
+import dev.pileus.api.ConfigKeys;
 import dev.pileus.api.Instance;
 import dev.pileus.base.Sizes;
 import dev.pileus.model.definitions.ByteSizes;
@@ -7,8 +8,10 @@ import dev.pileus.model.definitions.ConfigOptions;
 import dev.pileus.model.settings.SecretValues;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Secrets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /// Describes one key of a form.
@@ -49,6 +52,42 @@ public record FormKey(
     public static FormKey plain(String name) {
         return new FormKey(
                 name, Phrase.verbatim(name), "", "", "", List.of(), new Reach("", "", false));
+    }
+
+    /// Returns the keys of all groups of an entity of the server's metadata, such as `instance`.
+    public static List<FormKey> described(ConfigKeys metadata, String entity) {
+        return metadata.configs().getOrDefault(entity, Map.of()).keySet().stream()
+                .flatMap(group -> described(metadata, entity, group).stream())
+                .toList();
+    }
+
+    /// Returns the keys of one group, such as `disk` of `devices`; names may be templates.
+    public static List<FormKey> described(ConfigKeys metadata, String entity, String group) {
+        var found = metadata.configs().getOrDefault(entity, Map.of()).get(group);
+        var keys = new ArrayList<FormKey>();
+        if (found != null) {
+            for (var entry : found.keys()) {
+                entry.forEach((name, key) -> keys.add(of(name, key)));
+            }
+        }
+        return keys;
+    }
+
+    private static FormKey of(String name, ConfigKeys.Key key) {
+        var value = withoutMarkup(key.defaultValue());
+        var usual = value.isEmpty() ? withoutMarkup(key.defaultText()) : value;
+        return new FormKey(
+                name,
+                Phrase.verbatim(name),
+                withoutMarkup(key.type()),
+                usual.matches("-|empty") ? "" : usual,
+                withoutMarkup(key.summary()),
+                List.of(),
+                new Reach(withoutMarkup(key.liveUpdate()), withoutMarkup(key.condition()), false));
+    }
+
+    private static String withoutMarkup(String text) {
+        return text.replace("`", "").strip();
     }
 
     static FormKey of(ConfigOptions.ConfigOption option) {

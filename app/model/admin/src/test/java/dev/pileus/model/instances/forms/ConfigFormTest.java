@@ -2,6 +2,7 @@ package dev.pileus.model.instances.forms;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.api.ConfigKeys;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
 import dev.pileus.api.Profile;
@@ -40,10 +41,11 @@ class ConfigFormTest {
     private static final FormTarget<?, ?, ?> WEB =
             FormTarget.of(new Entity.Instance("default", "web")).orElseThrow();
 
-    private KeyMetadata metadata =
-            KeyMetadata.of(
-                    Json.mapper()
-                            .readTree(getClass().getResourceAsStream("/forms/incus-keys.json")));
+    private ConfigKeys metadata =
+            Json.mapper()
+                    .readValue(
+                            getClass().getResourceAsStream("/forms/incus-keys.json"),
+                            ConfigKeys.class);
     private ClusterImage image = image(Instance.CONTAINER, StatusCode.RUNNING);
     private final FormDraft clean = FormDraft.EMPTY.rebased(WEB.listed(image).orElseThrow());
 
@@ -151,7 +153,7 @@ class ConfigFormTest {
         assertThat(effect("raw.lxc")).isEqualTo(KeyEffect.RESTART);
         assertThat(effect("environment.A")).isEqualTo(KeyEffect.RESTART);
         assertThat(effect("boot.autostart")).isEqualTo(KeyEffect.MEMBER_START);
-        metadata = KeyMetadata.NONE;
+        metadata = ConfigKeys.NONE;
         assertThat(effect("limits.cpu.allowance")).isEqualTo(KeyEffect.UNSTATED);
         image = image(Instance.CONTAINER, StatusCode.STOPPED);
         assertThat(effect("limits.memory")).isEqualTo(KeyEffect.NEXT_START);
@@ -168,7 +170,7 @@ class ConfigFormTest {
                         """);
 
         assertThat(new FormCatalog(WEB, lxd6, machine).key("boot.mode").choices()).contains("bios");
-        assertThat(new FormCatalog(WEB, KeyMetadata.NONE, machine).keys())
+        assertThat(new FormCatalog(WEB, ConfigKeys.NONE, machine).keys())
                 .extracting(FormKey::name)
                 .contains("security.secureboot")
                 .doesNotContain("boot.mode");
@@ -208,8 +210,8 @@ class ConfigFormTest {
         assertThat(catalog.key("ipv4.address").usual()).isEmpty();
     }
 
-    private static KeyMetadata metadata(String json) {
-        return KeyMetadata.of(Json.mapper().readTree(json));
+    private static ConfigKeys metadata(String json) {
+        return Json.mapper().readValue(json, ConfigKeys.class);
     }
 
     @Test

@@ -3,7 +3,6 @@ package dev.pileus.model.backup.restore;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.instances.forms.FormKey;
-import dev.pileus.model.instances.forms.KeyMetadata;
 import dev.pileus.model.settings.KeyTemplates;
 import dev.pileus.model.text.Remark;
 import java.util.HashMap;
@@ -51,12 +50,14 @@ public record KeyTranslation(
 
     /// Reads the keys that a target knows; blocks.
     public static KeyTranslation read(ServerApi server, ClusterImage image) {
-        var metadata = KeyMetadata.read(server, image.capabilities());
+        var metadata = server.server().configKeys(image.server());
         var known = new HashMap<String, Set<String>>();
-        for (var entity : metadata.plain().configs().keySet()) {
+        for (var entity : metadata.configs().keySet()) {
             known.put(
                     entity.replace('-', '_'),
-                    metadata.keys(entity).stream().map(FormKey::name).collect(Collectors.toSet()));
+                    FormKey.described(metadata, entity).stream()
+                            .map(FormKey::name)
+                            .collect(Collectors.toSet()));
         }
         return new KeyTranslation(
                 known,

@@ -125,14 +125,12 @@ public record DeviceKeys(DeviceDraft draft, List<StorageVolume> volumes) {
         var entity = "device-" + (variant.equals("usb") ? "unix-usb" : variant.replace('_', '-'));
         var metadata = draft.form().metadata();
         return Stream.concat(
-                        metadata
-                                .keys(
-                                        "devices",
-                                        variant.matches("unix-(char|block)")
-                                                ? "unix-char-block"
-                                                : variant)
+                        FormKey.described(
+                                metadata,
+                                "devices",
+                                variant.matches("unix-(char|block)") ? "unix-char-block" : variant)
                                 .stream(),
-                        metadata.keys(entity).stream())
+                        FormKey.described(metadata, entity).stream())
                 .filter(key -> !key.name().contains("*"));
     }
 

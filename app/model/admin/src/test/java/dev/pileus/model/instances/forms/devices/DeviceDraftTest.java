@@ -2,6 +2,7 @@ package dev.pileus.model.instances.forms.devices;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.api.ConfigKeys;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Profile;
 import dev.pileus.api.StatusCode;
@@ -14,7 +15,6 @@ import dev.pileus.model.instances.forms.ConfigForm;
 import dev.pileus.model.instances.forms.FormDraft;
 import dev.pileus.model.instances.forms.FormKey;
 import dev.pileus.model.instances.forms.FormTarget;
-import dev.pileus.model.instances.forms.KeyMetadata;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import java.time.Clock;
@@ -84,7 +84,7 @@ class DeviceDraftTest {
         return new ConfigForm(
                 target,
                 FormDraft.EMPTY.rebased(target.listed(image).orElseThrow()),
-                KeyMetadata.NONE,
+                ConfigKeys.NONE,
                 image);
     }
 
