@@ -10,7 +10,6 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +21,7 @@ import java.util.regex.Pattern;
 class PackageOrderTest {
     private static final String MODEL = "dev.pileus.model";
     private static final Path PAGE = Path.of("../docs/development/architecture.md");
-    private static final Pattern SUBJECT_ROW = Pattern.compile("(?m)^\\|[^|]*\\| `(\\w+)` \\|");
+    private static final Pattern SUBJECT_ROW = Pattern.compile("(?m)^\\|[^|]*\\| `([a-z]+)` \\|");
 
     /// Each subject, with its subfolders, may use only those before it.
     private static final List<String> ORDER =
