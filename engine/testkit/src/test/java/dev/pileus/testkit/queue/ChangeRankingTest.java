@@ -14,7 +14,7 @@ class ChangeRankingTest {
     private static final List<TestClass> TESTS =
             List.of(
                     test("app/cli", "command/RetentionIT", "prunes weekly copies"),
-                    test("app/model", "model/store/LiveIT", "follows events"),
+                    test("app/model", "model/cluster/LiveIT", "follows events"),
                     test(
                             "app/model",
                             "model/rolling/RebootIT",
@@ -24,7 +24,7 @@ class ChangeRankingTest {
 
     @Test
     void aTestThatNamesTheClassComesBeforeThoseOfItsPackage() {
-        assertThat(order(change("app/model", "model/store/Image", "", 0)))
+        assertThat(order(change("app/model", "model/cluster/Image", "", 0)))
                 .startsWith("RebootIT", "LiveIT");
     }
 
