@@ -2,7 +2,6 @@ package dev.pileus.model.transfer;
 
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.Outcome;
-import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;

@@ -13,7 +13,6 @@ import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.rolling.plan.RunSurvey;
 import dev.pileus.model.rolling.state.RunMarker;
 import dev.pileus.model.rolling.state.VersionBoard;
-import dev.pileus.model.text.RefusedException;
 import dev.pileus.model.text.Remark;
 import java.time.Duration;
 import java.util.List;

@@ -3,7 +3,6 @@ package dev.pileus.model.health.checks;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.UnreadPart.Part;
-import dev.pileus.model.cluster.live.FreshImage;
 import dev.pileus.model.health.CheckCode;
 import dev.pileus.model.health.Finding;
 import dev.pileus.model.health.HealthReport;
