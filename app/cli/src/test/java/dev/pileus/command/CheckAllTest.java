@@ -132,7 +132,7 @@ class CheckAllTest {
     }
 
     private void save(String name) throws IOException {
-        ConnectionBook.in(home).save(Connector.connection(remote(name, name)));
+        ConnectionBook.in(home).save(Connector.asConfigured(remote(name, name)));
     }
 
     private Remote remote(String name, String socket) {

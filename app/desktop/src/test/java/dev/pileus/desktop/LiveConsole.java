@@ -114,7 +114,7 @@ final class LiveConsole extends TestWindow {
     /// Connects and waits for an image of the cluster that has what the test needs.
     void connect(Path socket, Predicate<ClusterImage> ready) throws Exception {
         var connector = services.connector();
-        if (!(connector.resolve(Target.parse("unix:" + socket))
+        if (!(connector.find(Target.parse("unix:" + socket))
                         instanceof Resolution.Found(var connection, var _)
                 && connector.open(connection) instanceof Opening.Opened(var cluster))) {
             throw new AssertionError("Not connected to " + socket);

@@ -144,29 +144,6 @@ public record Instance(
             @JsonProperty("Devices") @Nullable Map<String, Map<String, String>> devices,
             @JsonProperty("Profiles") @Nullable List<String> profiles,
             boolean refresh) {
-        public InstancePost(
-                String name,
-                boolean migration,
-                boolean live,
-                boolean instanceOnly,
-                String pool,
-                String project,
-                @Nullable Map<String, String> config,
-                @Nullable Map<String, Map<String, String>> devices,
-                @Nullable List<String> profiles) {
-            this(
-                    name,
-                    migration,
-                    live,
-                    instanceOnly,
-                    pool,
-                    project,
-                    config,
-                    devices,
-                    profiles,
-                    false);
-        }
-
         public InstancePost {
             name = Absent.text(name);
             pool = Absent.text(pool);

@@ -115,10 +115,6 @@ public record Server(
             public StorageDriver {
                 name = Absent.text(name);
             }
-
-            public StorageDriver(String name) {
-                this(name, null);
-            }
         }
 
         public ServerEnvironment {

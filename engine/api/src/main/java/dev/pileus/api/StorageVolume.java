@@ -87,11 +87,6 @@ public record StorageVolume(
             config = Absent.map(config);
             restore = Absent.text(restore);
         }
-
-        /// Returns the description and config, without the snapshot to restore.
-        public ConfigUpdate content() {
-            return new ConfigUpdate(description, config);
-        }
     }
 
     /// Body of `POST /1.0/storage-pools/POOL/volumes` (contract 13.4).

@@ -24,11 +24,6 @@ public final class InternalCalls {
         this.calls = calls;
     }
 
-    /// Starts an orderly shutdown of the member's daemon, and returns before it completes.
-    public void shutdown() {
-        shutdown(false);
-    }
-
     /// Starts a shutdown of the member's daemon, and returns before it completes.
     ///
     /// @param force whether to skip the evacuation and the wait for running operations

@@ -43,16 +43,6 @@ public interface OfferedImage {
     /// @throws IOException if the download fails, with a user-facing message
     boolean fetch(Path metadata, Path rootfs, LongConsumer progress) throws IOException;
 
-    /// Looks up a container image of one architecture on a remote server.
-    ///
-    /// @param architecture as the REST API names it
-    /// @see #find(NewImage.Source, List, ImageDownloads.Route)
-    static OfferedImage find(
-            NewImage.Source source, String architecture, ImageDownloads.Route route)
-            throws IOException {
-        return find(source, SimpleStreams.names(architecture), route);
-    }
-
     /// Looks up a container image on a remote server.
     ///
     /// @param source the server, its protocol, and a name in `alias` or `fingerprint`; the name is
@@ -97,12 +87,6 @@ public interface OfferedImage {
             Map<String, String> properties)
             implements OfferedImage {
         private static final String IMAGES = "1.0/images";
-
-        /// Creates an image without properties that was found by its fingerprint.
-        public ServedImage(
-                ImageDownloads downloads, String fingerprint, long size, HttpUrl export) {
-            this(downloads, fingerprint, size, export, false, Map.of());
-        }
 
         static ServedImage find(ImageDownloads downloads, NewImage.Source source)
                 throws IOException {

@@ -119,10 +119,11 @@ class ImageDownloadsTest {
     @Test
     void tellsAFailingServerFromAMissingImage() throws IOException {
         var source = NewImage.Source.published(web.address(), "incus", web.certificate(), "os/1");
-        assertThatThrownBy(() -> OfferedImage.find(source, "x86_64", DIRECT))
+        assertThatThrownBy(() -> OfferedImage.find(source, SimpleStreams.names("x86_64"), DIRECT))
                 .isInstanceOf(ImageNotOfferedException.class);
         try (var _ = web.outage()) {
-            assertThatThrownBy(() -> OfferedImage.find(source, "x86_64", DIRECT))
+            assertThatThrownBy(
+                            () -> OfferedImage.find(source, SimpleStreams.names("x86_64"), DIRECT))
                     .isNotInstanceOf(ImageNotOfferedException.class)
                     .hasMessageEndingWith("answers 503");
         }
@@ -135,10 +136,13 @@ class ImageDownloadsTest {
         var source = NewImage.Source.published(web.address(), "incus", web.certificate(), "abc");
 
         Files.writeString(file, answer.formatted(fingerprint, "container"));
-        assertThat(OfferedImage.find(source, "x86_64", DIRECT).isFoundByAlias()).isFalse();
+        assertThat(
+                        OfferedImage.find(source, SimpleStreams.names("x86_64"), DIRECT)
+                                .isFoundByAlias())
+                .isFalse();
 
         Files.writeString(file, answer.formatted(fingerprint, "virtual-machine"));
-        assertThatThrownBy(() -> OfferedImage.find(source, "x86_64", DIRECT))
+        assertThatThrownBy(() -> OfferedImage.find(source, SimpleStreams.names("x86_64"), DIRECT))
                 .hasMessageContaining("only for virtual machines");
     }
 
@@ -149,7 +153,9 @@ class ImageDownloadsTest {
     /// Downloads the published image, and checks its content.
     private void download(String server, Route route) throws IOException {
         var source = NewImage.Source.published(server, "simplestreams", web.certificate(), "os/1");
-        var image = OfferedImage.find(source, System.getProperty("os.arch"), route);
+        var image =
+                OfferedImage.find(
+                        source, SimpleStreams.names(System.getProperty("os.arch")), route);
         var file = received.resolve("metadata");
         assertThat(image.fetch(file, received.resolve("rootfs"), _ -> {})).isFalse();
         assertThat(image.fingerprint()).isEqualTo(fingerprint);

@@ -94,7 +94,16 @@ class InstanceRelocationTest {
     void changesProjectNameAndKeysAtOnceAndBackAgain() throws InterruptedException {
         var wanted =
                 new InstancePost(
-                        "c2", true, false, false, "", "blue", Map.of("user.new", "1"), null, null);
+                        "c2",
+                        true,
+                        false,
+                        false,
+                        "",
+                        "blue",
+                        Map.of("user.new", "1"),
+                        null,
+                        null,
+                        false);
         server.work.alone(instance.id(), held -> relocation(0).move(held, instance, wanted, true));
 
         var moved = server.instances.find("blue", "c2");
@@ -129,7 +138,7 @@ class InstanceRelocationTest {
 
     @Test
     void anEarlierRequestDoesNotFollowIntoTheOtherProject() throws InterruptedException {
-        var wanted = new InstancePost("", true, false, false, "", "blue", null, null, null);
+        var wanted = new InstancePost("", true, false, false, "", "blue", null, null, null, false);
         server.work.alone(instance.id(), held -> relocation(0).move(held, instance, wanted, true));
 
         assertThat(server.end(server.rebuilds.rebuilding(instance, InstanceSource.NONE)).err())
@@ -141,7 +150,7 @@ class InstanceRelocationTest {
     @Test
     void refusesAnImpossibleScheduleAsAnOverride() {
         var never = Map.of("snapshots.schedule", "0 0 31 2 *");
-        var wanted = new InstancePost("c2", true, false, false, "", "", never, null, null);
+        var wanted = new InstancePost("c2", true, false, false, "", "", never, null, null, false);
 
         assertThatThrownBy(() -> relocation(0).plan(instance, wanted, true))
                 .hasMessageContaining("never has");
@@ -151,12 +160,13 @@ class InstanceRelocationTest {
         return relocation(0)
                 .plan(
                         instance,
-                        new InstancePost(name, true, false, false, "", project, null, null, null),
+                        new InstancePost(
+                                name, true, false, false, "", project, null, null, null, false),
                         true);
     }
 
     private void move(int lostAnswers) throws InterruptedException {
-        var wanted = new InstancePost("", true, false, false, "other", "", null, null, null);
+        var wanted = new InstancePost("", true, false, false, "other", "", null, null, null, false);
         server.work.alone(
                 instance.id(), held -> relocation(lostAnswers).move(held, instance, wanted, true));
     }

@@ -16,6 +16,7 @@ import dev.pileus.testkit.StockClients;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -180,7 +181,9 @@ class OtherServersImagesIT {
         var source = NewImage.Source.published(web.address(), "simplestreams", certificate, "bb/1");
         assertThatThrownBy(() ->
                         OfferedImage.find(
-                                source, "x86_64", new ImageDownloads.Route("", "", false)))
+                                source,
+                                List.of("x86_64", "amd64"),
+                                new ImageDownloads.Route("", "", false)))
                 .hasMessageContaining("not fetched from this host itself");
     }
 }

@@ -216,8 +216,6 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
                         case Resolution.UnknownName(var name, var _, var _) ->
                                 fail(ConnectErrors.unknownName(name));
                         case Resolution.Unusable(var fault) -> fail(ConnectErrors.unusable(fault));
-                        case Resolution.SingleSignOn(var remote) ->
-                                open(Connector.asConfigured(remote));
                     }
                 });
     }

@@ -12,7 +12,6 @@ import dev.pileus.desktop.wizards.WizardWorkflow.WizardError;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.ConnectionNames;
-import dev.pileus.model.connections.Connector;
 import dev.pileus.model.connections.Resolution;
 import dev.pileus.model.connections.Route;
 import dev.pileus.model.connections.SavedConnection;
@@ -300,7 +299,6 @@ public final class Connections {
             case Resolution.UnknownName(var name, var _, var _) ->
                     say(ConnectErrors.unknownName(name));
             case Resolution.Unusable(var fault) -> say(ConnectErrors.unusable(fault));
-            case Resolution.SingleSignOn(var remote) -> switchTo(Connector.asConfigured(remote));
         }
     }
 

@@ -156,10 +156,6 @@ public sealed interface CephRemovalPlan {
         return List.of();
     }
 
-    default List<Step> steps() {
-        return steps(false);
-    }
-
     /// Returns the steps that take the member out of Ceph.
     ///
     /// @param force whether the member is lost for good, with its instances
@@ -185,9 +181,6 @@ public sealed interface CephRemovalPlan {
     /// @param force whether the member is lost for good, with its instances
     record Part(String member, CephRemoval.Step step, CephServices services, boolean force)
             implements Task {
-        public Part(String member, CephRemoval.Step step, CephServices services) {
-            this(member, step, services, false);
-        }
 
         @Override
         public void run(StepContext context) {

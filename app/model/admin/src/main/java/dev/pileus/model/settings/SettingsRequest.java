@@ -31,11 +31,6 @@ public record SettingsRequest(List<SettingChange> changes) implements PlanReques
                 List.of(new SettingChange("", key, ServerKeys.valueIn(image, key), value)));
     }
 
-    /// Returns whether the request holds a secret value, which must not be saved.
-    public boolean holdsSecret() {
-        return changes.stream().anyMatch(SettingChange::isSecret);
-    }
-
     @Override
     public Entity subject() {
         return SUBJECT;

@@ -267,7 +267,8 @@ class CephMemberPlansTest {
         var impact = FailureImpact.of(scene.image(), List.of("m4"));
 
         assertThat(FailureTexts.tone(impact)).isEqualTo(Tone.CAUTION);
-        assertThat(ENGLISH.text(FailureTexts.of(impact))).contains("Ceph was not asked");
+        assertThat(ENGLISH.text(new Phrase.Joined(" ", FailureTexts.lines(impact))))
+                .contains("Ceph was not asked");
     }
 
     @Test

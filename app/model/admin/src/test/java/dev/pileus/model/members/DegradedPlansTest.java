@@ -10,6 +10,7 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.briefing.Briefing;
 import dev.pileus.model.change.expected.InstanceResult;
 import dev.pileus.model.change.expected.InstanceResult.Verdict;
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Reachability;
 import dev.pileus.model.cluster.Trouble;
@@ -33,6 +34,7 @@ import dev.pileus.model.members.maintenance.MaintenanceResult.Ending;
 import dev.pileus.model.members.maintenance.VerdictBriefings;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
+import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.time.Clock;
@@ -335,25 +337,19 @@ class DegradedPlansTest {
         assertThat(verdict.answer()).isEqualTo(MemberVerdict.Answer.UNKNOWN);
         assertThat(Verdicts.reasons(verdict).getFirst())
                 .isEqualTo("The server cannot tell whether web is running.");
-        assertThat(ENGLISH.text(FailureTexts.of(FailureImpact.of(image, List.of("m3")))))
-                .contains("1 instance stops: web.");
+        assertThat(failureOfM3(image)).contains("1 instance stops: web.");
     }
 
     @Test
     void neverSaysThatALostDatabaseWorks() {
         var image = three().interrupted(new Trouble.NoLeader("no leader")).image();
 
-        assertThat(ENGLISH.text(FailureTexts.of(FailureImpact.of(image, List.of("m3")))))
-                .startsWith("The database has no quorum already.");
+        assertThat(failureOfM3(image)).startsWith("The database has no quorum already.");
     }
 
     @Test
     void doesNotSayThatNothingStopsWhereInstancesAreHidden() {
-        assertThat(
-                        ENGLISH.text(
-                                FailureTexts.of(
-                                        FailureImpact.of(
-                                                three().restricted().image(), List.of("m3")))))
+        assertThat(failureOfM3(three().restricted().image()))
                 .doesNotContain("No instance stops")
                 .contains("may be hidden");
     }
@@ -380,5 +376,10 @@ class DegradedPlansTest {
                 .containsExactly(
                         "incus cluster set m3 -p failure_domain=rack-z",
                         "incus cluster restore m3");
+    }
+
+    private static String failureOfM3(ClusterImage image) {
+        var lines = FailureTexts.lines(FailureImpact.of(image, List.of("m3")));
+        return ENGLISH.text(new Phrase.Joined(" ", lines));
     }
 }

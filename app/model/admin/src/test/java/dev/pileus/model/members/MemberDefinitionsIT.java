@@ -72,7 +72,7 @@ class MemberDefinitionsIT {
                             Field.ofMember("m2", LINKS),
                             Map.of("", "spare0"),
                             Map.of("", "spare1"));
-            session.run(console.plan(new FieldEdit(bridge.subject(), List.of(edit))));
+            session.run(console.plan(new FieldEdit(bridge.subject(), List.of(edit), List.of())));
             assertThat(cluster.client("network", "show", "late", "--target", "m2"))
                     .contains("spare1");
             assertThat(cluster.client("network", "show", "late", "--target", "m1"))
@@ -81,7 +81,8 @@ class MemberDefinitionsIT {
             var invalid = new FieldChange(Field.ofKey("bridge.mtu"), Map.of(), Map.of("", "wide"));
             var refused =
                     console.attempt(
-                            console.plan(new FieldEdit(bridge.subject(), List.of(invalid))));
+                            console.plan(
+                                    new FieldEdit(bridge.subject(), List.of(invalid), List.of())));
             assertThat(refused.isDone()).isFalse();
             assertThat(LiveRequests.said(refused.remarks())).contains("wide");
 

@@ -122,9 +122,12 @@ class ShownCommandsIT {
                         "storage",
                         new Entity.StoragePool("default"))
                 .forEach((noun, subject) -> {
-                    type(cluster, image, new FieldEdit(subject, List.of(note)));
+                    type(cluster, image, new FieldEdit(subject, List.of(note), List.of()));
                     assertThat(cluster.client(noun, "show", subject.name())).contains("noted");
-                    type(cluster, image, new FieldEdit(subject, List.of(note.reversed())));
+                    type(
+                            cluster,
+                            image,
+                            new FieldEdit(subject, List.of(note.reversed()), List.of()));
                     assertThat(cluster.client(noun, "show", subject.name()))
                             .doesNotContain("noted");
                 });
@@ -138,12 +141,12 @@ class ShownCommandsIT {
                         added.field(),
                         added.after(),
                         Map.of("type", "nic", "nictype", "p2p", "name", "eth7"));
-        type(cluster, image, new FieldEdit(web, List.of(added)));
-        type(cluster, image, new FieldEdit(web, List.of(edited)));
+        type(cluster, image, new FieldEdit(web, List.of(added), List.of()));
+        type(cluster, image, new FieldEdit(web, List.of(edited), List.of()));
         assertThat(cluster.client("config", "device", "show", "web"))
                 .contains("eth7")
                 .doesNotContain("1400");
-        type(cluster, image, new FieldEdit(web, List.of(added.reversed())));
+        type(cluster, image, new FieldEdit(web, List.of(added.reversed()), List.of()));
         assertThat(cluster.client("config", "device", "list", "web")).doesNotContain("extra");
     }
 

@@ -112,7 +112,7 @@ class SettingsRequestTest {
         var request = SettingsRequest.of(scene.image(), key, value);
         var plan = Planner.plan(request, PlanFacts.of(scene.image(), ""));
 
-        assertThat(request.holdsSecret()).isTrue();
+        assertThat(request.changes()).anyMatch(SettingChange::isSecret);
         assertThat(request + " " + plan + plan.sheet(ENGLISH))
                 .doesNotContain("hunter2")
                 .contains(key + "=-");

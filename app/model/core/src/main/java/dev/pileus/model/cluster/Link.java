@@ -14,10 +14,5 @@ public sealed interface Link {
     record Connected(String endpoint, boolean live) implements Link {}
 
     /// The member list cannot be read; the cached cluster state keeps its last known values.
-    record Interrupted(Trouble trouble, Instant since) implements Link {
-        /// Returns the error message of the server or the operating system.
-        public String reason() {
-            return trouble.words();
-        }
-    }
+    record Interrupted(Trouble trouble, Instant since) implements Link {}
 }

@@ -100,12 +100,6 @@ public final class Connector {
         return FirstContact.presentedOver(route(connection).forClient(proxy), endpoint, timeouts);
     }
 
-    /// Resolves a target like [#find], but reports a remote that needs a login as
-    /// [Resolution.SingleSignOn], and treats its address as a new one.
-    public Resolution resolve(Target target) {
-        return directory.resolve(target, chosen);
-    }
-
     /// Resolves a target to connection settings, without network access. A remote with single
     /// sign-on is found like any other, and opens after a login.
     public Resolution find(Target target) {
@@ -126,11 +120,6 @@ public final class Connector {
     /// Converts a stock client's remote to settings that use single sign-on if the remote does.
     public static SavedConnection asConfigured(Remote remote) {
         return Directory.asConfigured(remote);
-    }
-
-    /// Converts a stock client's remote to settings that present a client certificate.
-    public static SavedConnection connection(Remote remote) {
-        return Directory.connection(remote);
     }
 
     /// Builds connection settings from the addresses and the fingerprint in a trust token. Returns

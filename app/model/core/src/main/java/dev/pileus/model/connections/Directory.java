@@ -26,37 +26,26 @@ final class Directory {
         this.remotes = remotes;
     }
 
-    /// Resolves a target for [Connector#resolve].
-    Resolution resolve(Target target, Optional<Route> route) {
-        return resolve(target, route, false);
-    }
-
-    Resolution find(Target target, Optional<Route> route) {
-        return resolve(target, route, true);
-    }
-
     /// Resolves a target.
     ///
     /// @param route the one that the user has chosen, if any
-    /// @param signOn whether a remote with single sign-on counts as found
-    private Resolution resolve(Target target, Optional<Route> route, boolean signOn) {
+    Resolution find(Target target, Optional<Route> route) {
         return switch (target) {
-            case Target.Address(var endpoint) -> byAddress(endpoint, route, signOn);
+            case Target.Address(var endpoint) -> byAddress(endpoint, route);
             case Target.Name(var name) ->
                     book.named(name)
                             .map(Directory::saved)
                             // Reports a faulty saved entry instead of using a remote of the same
                             // name, which would lack its production and read-only marks.
                             .or(() -> book.fault(name).map(Resolution.Unusable::new))
-                            .or(() ->
-                                    remotes.get().named(name).map(remote -> stock(remote, signOn)))
+                            .or(() -> remotes.get().named(name).map(Directory::stock))
                             .orElseGet(() -> unknown(name, name));
             case Target.RemoteOf(var client, var name) ->
                     remotes.get().remotes().stream()
                             .filter(remote -> remote.client() == client)
                             .filter(remote -> remote.name().equals(name))
                             .findFirst()
-                            .map(remote -> stock(remote, signOn))
+                            .map(Directory::stock)
                             .orElseGet(() -> unknown(target.toString(), name));
         };
     }
@@ -103,7 +92,7 @@ final class Directory {
 
     /// Resolves an address. A known one reuses its pinned fingerprint and client certificate. Among
     /// clusters that share a private address, only the route can choose.
-    private Resolution byAddress(Endpoint endpoint, Optional<Route> route, boolean signOn) {
+    private Resolution byAddress(Endpoint endpoint, Optional<Route> route) {
         var known =
                 book.connections().stream()
                         .filter(one -> one.endpoints().contains(endpoint))
@@ -114,10 +103,7 @@ final class Directory {
             return known.stream()
                     .findFirst()
                     .map(Directory::saved)
-                    .or(() ->
-                            stockAt(endpoint)
-                                    .filter(remote -> signOn || !signsOn(remote))
-                                    .map(remote -> stock(remote, signOn)))
+                    .or(() -> stockAt(endpoint).map(Directory::stock))
                     .orElse(unknown);
         }
         if (route.isEmpty()) {
@@ -156,10 +142,8 @@ final class Directory {
         return new Resolution.Found(connection, Origin.SAVED);
     }
 
-    private static Resolution stock(Remote remote, boolean signOn) {
-        return signsOn(remote) && !signOn
-                ? new Resolution.SingleSignOn(remote)
-                : new Resolution.Found(asConfigured(remote), Origin.STOCK_REMOTE);
+    private static Resolution stock(Remote remote) {
+        return new Resolution.Found(asConfigured(remote), Origin.STOCK_REMOTE);
     }
 
     /// Explains why a name was not found: reports the remote's entry if that is faulty, or else

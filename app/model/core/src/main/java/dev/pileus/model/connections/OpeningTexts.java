@@ -131,8 +131,6 @@ public final class OpeningTexts {
                         .collect(Collectors.joining(" "));
             }
             case Resolution.Unusable(var fault) -> messages.text(fault);
-            case Resolution.SingleSignOn(var remote) ->
-                    messages.text("opening.singleSignOn", ShellWords.forTerminal(remote.name()));
         };
     }
 

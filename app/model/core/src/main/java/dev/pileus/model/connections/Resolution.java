@@ -1,6 +1,5 @@
 package dev.pileus.model.connections;
 
-import dev.pileus.client.remotes.Remote;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 
@@ -21,19 +20,12 @@ public sealed interface Resolution {
             known = List.copyOf(known);
             problems = List.copyOf(problems);
         }
-
-        public UnknownName(String name, List<String> known) {
-            this(name, known, List.of());
-        }
     }
 
     /// A saved connection or a remote has that name, but its entry is faulty.
     ///
     /// @param fault names the entry and what is wrong with it
     record Unusable(Phrase fault) implements Resolution {}
-
-    /// The remote uses single sign-on. [Connector#asConfigured] returns its settings.
-    record SingleSignOn(Remote remote) implements Resolution {}
 
     /// The source of a connection's settings.
     enum Origin {

@@ -113,7 +113,7 @@ class ConnectorIT {
         }
 
         private SavedConnection resolved(String target) {
-            return ((Resolution.Found) connector.resolve(Target.parse(target))).connection();
+            return ((Resolution.Found) connector.find(Target.parse(target))).connection();
         }
 
         private String address(String member) {

@@ -258,7 +258,7 @@ class ConnectorReachTest {
 
     private SavedConnection remote(ClientIdentity stored) {
         var certificate = stored.chain().getFirst();
-        return Connector.connection(
+        return Connector.asConfigured(
                 new Remote(
                         "prod",
                         StockClient.INCUS,

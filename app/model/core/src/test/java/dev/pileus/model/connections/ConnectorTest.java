@@ -98,11 +98,11 @@ class ConnectorTest {
         remotes.add(remote(StockClient.INCUS, "stock", "https://i:8443"));
         book.save(connection("https://saved:8443"));
         assertThat(resolve("nope"))
-                .isEqualTo(new Resolution.UnknownName("nope", List.of("prod", "stock")));
+                .isEqualTo(new Resolution.UnknownName("nope", List.of("prod", "stock"), List.of()));
     }
 
     @Test
-    void findsARemoteThatResolvesToSingleSignOn() {
+    void findsARemoteWithSingleSignOnByNameAndAddress() {
         var remote =
                 new Remote(
                         "sso",
@@ -115,10 +115,6 @@ class ConnectorTest {
                         false,
                         directory);
         remotes.add(remote);
-        assertThat(resolve("sso")).isEqualTo(new Resolution.SingleSignOn(remote));
-        assertThat(((Resolution.Found) resolve("https://i:8443")).origin())
-                .isEqualTo(Resolution.Origin.NEW_ADDRESS);
-        assertThat(Connector.connection(remote).identity()).isEqualTo(new IdentityChoice.Own());
         assertThat(connector.find(Target.parse("sso")))
                 .isEqualTo(connector.find(Target.parse("https://i:8443")))
                 .isInstanceOfSatisfying(
@@ -214,7 +210,7 @@ class ConnectorTest {
     }
 
     private Resolution resolve(String text) {
-        return connector.resolve(Target.parse(text));
+        return connector.find(Target.parse(text));
     }
 
     private SavedConnection found(String text) {

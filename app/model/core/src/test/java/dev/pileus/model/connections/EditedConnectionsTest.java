@@ -163,7 +163,7 @@ class EditedConnectionsTest {
 
     private static String explain(ConnectionBook book, String target, ConfigProblem... problems) {
         var known = new Directory(book, () -> new FoundRemotes(List.of(), List.of(problems)));
-        return new OpeningTexts(MESSAGES).of(known.resolve(Target.parse(target), Optional.empty()));
+        return new OpeningTexts(MESSAGES).of(known.find(Target.parse(target), Optional.empty()));
     }
 
     private ConnectionBook bookWith(String field) throws IOException {

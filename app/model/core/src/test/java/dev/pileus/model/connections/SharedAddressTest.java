@@ -51,7 +51,7 @@ class SharedAddressTest {
         remember("east", pinned("a"));
         var west = remember("west", pinned("b"));
 
-        assertThat(connector.resolve(TARGET)).isInstanceOf(Resolution.Unusable.class);
+        assertThat(connector.find(TARGET)).isInstanceOf(Resolution.Unusable.class);
         assertThat(resolved(via("west"))).isEqualTo(west);
         assertThat(resolved(via("north")).pin()).isEmpty();
     }
@@ -116,7 +116,7 @@ class SharedAddressTest {
     }
 
     private static SavedConnection resolved(Connector connector) {
-        return ((Resolution.Found) connector.resolve(TARGET)).connection();
+        return ((Resolution.Found) connector.find(TARGET)).connection();
     }
 
     private Connector via(String bastion) {

@@ -66,7 +66,7 @@ class StockReachIT {
                             "https_proxy",
                             "http://" + TestProxy.CREDENTIALS + "@" + proxy.address());
             var connector = connector(environment);
-            var remote = ((Resolution.Found) connector.resolve(Target.parse("prod"))).connection();
+            var remote = ((Resolution.Found) connector.find(Target.parse("prod"))).connection();
             assertThat(((Opening.IdentityUnusable) connector.open(remote)).needsPassphrase())
                     .isTrue();
             connector.unlock(remote, PASSPHRASE.toCharArray());

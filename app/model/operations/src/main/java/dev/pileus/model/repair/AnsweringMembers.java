@@ -35,13 +35,6 @@ public final class AnsweringMembers {
 
     private AnsweringMembers() {}
 
-    /// Probes all members concurrently; blocks for a few seconds at most.
-    ///
-    /// @return the certificate fingerprint of each reachable member, by name
-    public static Map<String, Fingerprint> of(List<DatabaseMember> members) {
-        return probe(members).certificates();
-    }
-
     /// Probes all members concurrently, and reports which answer, which refuse the connection and
     /// which are silent.
     public static Probes probe(List<DatabaseMember> members) {
@@ -141,7 +134,7 @@ public final class AnsweringMembers {
 
     /// Returns the quorum, counting the reachable voters as online.
     ///
-    /// @param present the result of [#of]
+    /// @param present the result of [#probe]
     public static Quorum quorum(List<DatabaseMember> members, Map<String, Fingerprint> present) {
         var voters = members.stream().filter(DatabaseMember::isVoter).toList();
         long online = voters.stream().filter(one -> present.containsKey(one.name())).count();
@@ -152,7 +145,7 @@ public final class AnsweringMembers {
     /// certificate, which indicates a member that missed the replacement of the cluster
     /// certificate.
     ///
-    /// @param present the result of [#of]
+    /// @param present the result of [#probe]
     public static boolean isOld(Fingerprint certificate, Map<String, Fingerprint> present) {
         var shown = present.values();
         return shown.stream()

@@ -353,7 +353,7 @@ class SshRoutesIT {
 
     private static Opening openSocket(String path) {
         return connector.open(
-                ((Resolution.Found) connector.resolve(Target.parse("ssh://" + HOST + path)))
+                ((Resolution.Found) connector.find(Target.parse("ssh://" + HOST + path)))
                         .connection());
     }
 

@@ -181,7 +181,7 @@ final class DataSamples {
                                 Set.of(),
                                 false),
                         prune(
-                                new PruneRequest(folder.resolve("gone"), policy),
+                                new PruneRequest(folder.resolve("gone").toString(), policy),
                                 Path.of(from.folder())));
             }
         } catch (GeneralSecurityException e) {

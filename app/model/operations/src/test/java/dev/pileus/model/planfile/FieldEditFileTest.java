@@ -18,7 +18,8 @@ class FieldEditFileTest {
     private static FieldEdit edit(Field field, String before, String after) {
         return new FieldEdit(
                 new Entity.Network("default", "br0"),
-                List.of(new FieldChange(field, Map.of("", before), Map.of("", after))));
+                List.of(new FieldChange(field, Map.of("", before), Map.of("", after))),
+                List.of());
     }
 
     @Test

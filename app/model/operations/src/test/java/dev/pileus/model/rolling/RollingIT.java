@@ -145,8 +145,7 @@ class RollingIT {
         var connector = connector(directory).via(Route.parse(address));
         if (socket) {
             var found =
-                    (Resolution.Found)
-                            connector.resolve(Target.parse(address + cluster.socket("m1")));
+                    (Resolution.Found) connector.find(Target.parse(address + cluster.socket("m1")));
             return ((Opening.Opened) connector.open(found.connection())).cluster();
         }
         var token = cluster.issueTrustToken("rolling");

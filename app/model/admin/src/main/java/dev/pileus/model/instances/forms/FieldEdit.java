@@ -35,10 +35,6 @@ public record FieldEdit(Entity subject, List<FieldChange> changes, List<String> 
         }
     }
 
-    public FieldEdit(Entity subject, List<FieldChange> changes) {
-        this(subject, changes, List.of());
-    }
-
     /// Returns the request that saves the draft of a form.
     public static FieldEdit of(ConfigForm form) {
         return new FieldEdit(

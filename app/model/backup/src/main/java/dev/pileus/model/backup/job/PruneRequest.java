@@ -10,15 +10,11 @@ import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.Sources;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Subject;
-import java.nio.file.Path;
 
 /// A request to delete those of a cluster's backups that a policy does not keep.
 @JsonTypeName("prune")
 public record PruneRequest(String folder, RetentionPolicy retention)
         implements FolderRequest<PrunePlan> {
-    public PruneRequest(Path folder, RetentionPolicy retention) {
-        this(folder.toAbsolutePath().toString(), retention);
-    }
 
     @Override
     public Subject subject() {

@@ -5,7 +5,6 @@ import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
-import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.cluster.server.InnerDevices;
 import java.time.Duration;
@@ -44,10 +43,6 @@ public final class DiskTraffic {
         this.subject = subject;
         this.metrics = metrics;
         this.time = time;
-    }
-
-    public static DiskTraffic of(InstanceKey instance, ServerApi server, InstantSource time) {
-        return of(new Entity.Instance(instance.project(), instance.name()), server, time);
     }
 
     /// Creates the meter for an instance, or for all instances on a member, of which it also

@@ -6,7 +6,6 @@ import dev.pileus.client.Endpoint;
 import dev.pileus.client.Failure;
 import dev.pileus.client.FirstContact;
 import dev.pileus.client.HostAddress;
-import dev.pileus.client.ProxySettings;
 import dev.pileus.client.Timeouts;
 import dev.pileus.client.route.SshProblem;
 import dev.pileus.trust.Fingerprint;
@@ -45,13 +44,6 @@ public record PortProbe(Result result, Optional<Fingerprint> certificate) {
         PROXY_SILENT,
         /// The proxy cannot be reached, or denies the connection.
         PROXY_FAILS
-    }
-
-    /// Probes with the proxy in the environment of this process. Sends no request; blocks.
-    ///
-    /// @throws IllegalArgumentException if the URL is no network address
-    public static PortProbe of(String url, Timeouts timeouts) {
-        return of(ClientRoute.following(ProxySettings.ofThisProcess()), url, timeouts, List::of);
     }
 
     /// Probes along a route. Sends no request; blocks.

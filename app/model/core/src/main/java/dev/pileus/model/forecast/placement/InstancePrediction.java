@@ -2,18 +2,14 @@ package dev.pileus.model.forecast.placement;
 
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
-import dev.pileus.api.Json;
-import dev.pileus.api.NewInstance;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.ties.RootDisks;
-import dev.pileus.model.forecast.Destination;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Reason;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /// Predicts whether a single instance can migrate, and where a new one is placed.
@@ -67,21 +63,5 @@ public final class InstancePrediction {
                 .filter(this::canBeRescued)
                 .map(InstanceKey::of)
                 .toList();
-    }
-
-    /// Predicts where the server places a new instance that has no target member. Under a
-    /// scriptlet, which needs the whole instance, use [SinglePlacement].
-    ///
-    /// @param group the target cluster group; may be empty
-    /// @param architecture the architecture of its image; empty if unknown
-    public Destination destination(String project, String group, String architecture) {
-        var scriptlet = ScriptletSetup.saved(image);
-        if (scriptlet.isSet()) {
-            return Destination.unknownScripted();
-        }
-        var any = Json.mapper().convertValue(Map.of(), NewInstance.class);
-        return new SinglePlacement(image, scriptlet)
-                .ofNew(project, any, group.isEmpty() ? "" : "@" + group, architecture)
-                .destination();
     }
 }

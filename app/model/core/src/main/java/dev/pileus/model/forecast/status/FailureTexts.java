@@ -19,11 +19,6 @@ public final class FailureTexts {
 
     private FailureTexts() {}
 
-    /// Describes a failure's impact on the quorum, instances and images.
-    public static Phrase of(FailureImpact impact) {
-        return new Phrase.Joined(" ", lines(impact));
-    }
-
     /// Returns the tone of the effect on the database, which is green only if all effects are
     /// known.
     public static Tone tone(FailureImpact impact) {

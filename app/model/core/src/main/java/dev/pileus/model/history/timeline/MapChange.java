@@ -54,10 +54,6 @@ public record MapChange(
             return tone;
         }
 
-        public boolean isOfInstance() {
-            return compareTo(MOVED) >= 0;
-        }
-
         String key() {
             return name().toLowerCase(Locale.ROOT);
         }

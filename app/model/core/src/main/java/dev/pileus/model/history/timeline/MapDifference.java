@@ -39,10 +39,6 @@ public record MapDifference(List<MapChange> changes) {
         return new MapDifference(found.changes);
     }
 
-    public boolean isEmpty() {
-        return changes.isEmpty();
-    }
-
     /// Returns the number of member and instance changes of each kind, for storage and one-line
     /// display.
     public ChangeSummary summary() {

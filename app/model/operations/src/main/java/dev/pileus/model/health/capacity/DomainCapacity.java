@@ -42,18 +42,6 @@ public record DomainCapacity(
         members = List.copyOf(members);
     }
 
-    /// Creates the capacity of a domain without Ceph.
-    public DomainCapacity(
-            String domain,
-            List<String> members,
-            long memoryUsed,
-            long memoryTotal,
-            OptionalDouble processorShare,
-            Quorum.State quorum,
-            Headroom headroom) {
-        this(domain, members, memoryUsed, memoryTotal, processorShare, quorum, headroom, false);
-    }
-
     /// Returns the capacity of each failure domain, by name.
     public static List<DomainCapacity> of(ClusterImage image) {
         return groupedBy(image, member -> member.member().failureDomain());

@@ -3,7 +3,6 @@ package dev.pileus.model.rolling.plan;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.rolling.state.Gate;
 import dev.pileus.model.rolling.state.MemberRun;
-import dev.pileus.model.rolling.state.MemberRun.Step;
 import dev.pileus.model.rolling.state.RollingRequest;
 import dev.pileus.model.rolling.state.RunBaseline;
 import dev.pileus.model.text.Phrase;
@@ -60,17 +59,5 @@ public record RollingPlan(
 
     public boolean canStart() {
         return obstacles.isEmpty();
-    }
-
-    /// Returns the command of a step with the member's name and address filled in; empty for a step
-    /// that the API carries out.
-    public String command(MemberRun member, Step step) {
-        return member.host().command(request.template(step));
-    }
-
-    /// Returns the `ssh` arguments for a member; empty if it is not reached by SSH, or its name is
-    /// not a valid host name.
-    public Optional<String> destination(MemberRun member) {
-        return request.access().destination(member.host());
     }
 }

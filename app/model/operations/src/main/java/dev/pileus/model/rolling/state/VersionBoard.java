@@ -44,8 +44,4 @@ public record VersionBoard(List<Row> rows) {
     public List<String> members(Standing standing) {
         return rows.stream().filter(row -> row.standing() == standing).map(Row::member).toList();
     }
-
-    public Optional<Row> row(String member) {
-        return rows.stream().filter(row -> row.member().equals(member)).findFirst();
-    }
 }
