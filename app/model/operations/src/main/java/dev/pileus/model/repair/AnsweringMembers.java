@@ -134,7 +134,7 @@ public final class AnsweringMembers {
 
     /// Returns the quorum, counting the reachable voters as online.
     ///
-    /// @param present the result of [#probe]
+    /// @param present the [Probes#certificates] of [#probe]
     public static Quorum quorum(List<DatabaseMember> members, Map<String, Fingerprint> present) {
         var voters = members.stream().filter(DatabaseMember::isVoter).toList();
         long online = voters.stream().filter(one -> present.containsKey(one.name())).count();
@@ -145,7 +145,7 @@ public final class AnsweringMembers {
     /// certificate, which indicates a member that missed the replacement of the cluster
     /// certificate.
     ///
-    /// @param present the result of [#probe]
+    /// @param present the [Probes#certificates] of [#probe]
     public static boolean isOld(Fingerprint certificate, Map<String, Fingerprint> present) {
         var shown = present.values();
         return shown.stream()
