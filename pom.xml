@@ -48,45 +48,45 @@
     <!-- programs set it to target/app and name the dependency plugin: one folder for the class path -->
     <jar.folder>${project.build.directory}</jar.folder>
 
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
-    <atlantafx.version>2.1.0</atlantafx.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <bouncycastle.version>1.86</bouncycastle.version>
+    <atlantafx.version>3.0.0</atlantafx.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <commons-io.version>2.22.0</commons-io.version>
-    <controlsfx.version>11.2.4</controlsfx.version>
-    <errorprone.version>2.50.0</errorprone.version>
+    <controlsfx.version>11.2.7</controlsfx.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <ikonli.version>12.4.0</ikonli.version>
-    <jackson.version>3.2.0</jackson.version>
-    <javafx.version>27</javafx.version>
-    <jetty.version>12.1.12</jetty.version>
+    <jackson.version>3.3.1</jackson.version>
+    <javafx.version>27.0.1.1</javafx.version>
+    <jetty.version>12.1.16</jetty.version>
     <jimfs.version>1.3.2</jimfs.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <jazzer.version>0.30.0</jazzer.version>
     <!-- not 1.10 or newer: those print text of their own into the output of tests -->
     <jqwik.version>1.9.3</jqwik.version>
     <junit.version>5.14.4</junit.version>
-    <junixsocket.version>2.11.0</junixsocket.version>
+    <junixsocket.version>2.11.1</junixsocket.version>
     <jeditermfx.version>1.0.0</jeditermfx.version>
-    <kotlin.version>2.2.21</kotlin.version>
-    <logback.version>1.6.0</logback.version>
-    <nullaway.version>0.13.8</nullaway.version>
+    <kotlin.version>2.5.0</kotlin.version>
+    <logback.version>1.6.10</logback.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <okhttp.version>5.5.1</okhttp.version>
-    <jmdns.version>3.6.5</jmdns.version>
-    <pebble.version>4.1.2</pebble.version>
+    <jmdns.version>3.6.6</jmdns.version>
+    <pebble.version>4.2.2</pebble.version>
     <picocli.version>4.7.7</picocli.version>
-    <ratis.version>3.3.0</ratis.version>
-    <re2j.version>1.8</re2j.version>
+    <ratis.version>3.3.1</ratis.version>
+    <re2j.version>1.9</re2j.version>
     <richtextfx.version>0.11.7</richtextfx.version>
-    <slf4j.version>2.0.18</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>2.7</snakeyaml.version>
-    <sqlite.version>3.54.1.0</sqlite.version>
-    <surefire.version>3.6.1</surefire.version>
+    <sqlite.version>3.55.0.0</sqlite.version>
+    <surefire.version>3.7.0</surefire.version>
     <testfx.version>4.0.18</testfx.version>
-    <xz.version>1.12</xz.version>
-    <zstd-jni.version>1.6.0-1</zstd-jni.version>
+    <xz.version>1.13</xz.version>
+    <zstd-jni.version>1.6.0-3</zstd-jni.version>
   </properties>
 
   <dependencyManagement>
@@ -281,7 +281,7 @@
         <version>${bouncycastle.version}</version>
       </dependency>
 
-      <!-- 12.1.14 lacks the unix domain connector -->
+      <!-- 12.1.17 lacks the unix domain connector -->
       <dependency>
         <groupId>org.eclipse.jetty</groupId>
         <artifactId>jetty-server</artifactId>
@@ -473,7 +473,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -557,17 +557,17 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <!-- ./pileus package: what the programs are made of -->
         <plugin>
@@ -591,7 +591,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <goals>
@@ -600,8 +600,11 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>3.8.7</version>
+                  <version>3.10</version>
                 </requireMavenVersion>
+                <requireJavaVersion>
+                  <version>[25,26)</version>
+                </requireJavaVersion>
                 <dependencyConvergence/>
                 <banDuplicatePomDependencyVersions/>
                 <reactorModuleConvergence/>
@@ -610,22 +613,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- JDK 25 compiles and tests, whichever JDK Maven itself runs on -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
-        <executions>
-          <execution>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-            <configuration>
-              <version>[25,26)</version>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
+      <!-- One compiler, which gets faster with each module, serves them all; .mvn/jvm.config opens it to Error Prone -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
@@ -634,7 +622,6 @@
           <release>${java.release}</release>
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
-          <fork>true</fork>
           <compilerArgs>
             <arg>-Xlint:all,-processing,-serial,-classfile,-requires-automatic,-path</arg>
             <arg>-Werror</arg>
@@ -643,18 +630,9 @@
             <arg>-XDprocloader=SharedProcessorLoader</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
             <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:${unanalysed.sources} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.pileus -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:CustomInitializerAnnotations=javafx.fxml.FXML -XepOpt:NullAway:ExcludedFieldAnnotations=javafx.fxml.FXML,org.junit.jupiter.api.io.TempDir</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-            <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
+            <!-- The checks that are off object to sound code: two random numbers as arguments, a short chain of ifs,
+                 a key of the API in a comment, and an early return of List.of() -->
+            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:${unanalysed.sources} -Xep:DistinctVarargsChecker:OFF -Xep:IfChainToSwitch:OFF -Xep:InvalidParam:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.pileus -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:CustomInitializerAnnotations=javafx.fxml.FXML -XepOpt:NullAway:ExcludedFieldAnnotations=javafx.fxml.FXML,org.junit.jupiter.api.io.TempDir</arg>
           </compilerArgs>
           <annotationProcessorPaths>
             <path>
@@ -669,6 +647,30 @@
             </path>
           </annotationProcessorPaths>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>com.diffplug.spotless</groupId>
+        <artifactId>spotless-maven-plugin</artifactId>
+        <version>3.12.0</version>
+        <configuration>
+          <java>
+            <googleJavaFormat>
+              <version>2.0.0</version>
+              <style>AOSP</style>
+              <reflowLongStrings>false</reflowLongStrings>
+            </googleJavaFormat>
+            <removeUnusedImports/>
+            <formatAnnotations/>
+          </java>
+        </configuration>
+        <executions>
+          <execution>
+            <phase>validate</phase>
+            <goals>
+              <goal>check</goal>
+            </goals>
+          </execution>
+        </executions>
       </plugin>
       <!-- *Test: no server and no window -->
       <plugin>
@@ -717,7 +719,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>1.7.3</version>
+        <version>1.10.2</version>
         <executions>
           <execution>
             <phase>verify</phase>
@@ -774,36 +776,7 @@
         <unanalysed.sources>none</unanalysed.sources>
       </properties>
     </profile>
-    <!-- ./pileus runs Maven itself on JDK 25: then one compiler, which gets faster with each module, serves them all;
-         .mvn/jvm.config opens it to Error Prone -->
-    <profile>
-      <id>one-compiler</id>
-      <activation>
-        <jdk>[25,26)</jdk>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-toolchains-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default</id>
-                <phase>none</phase>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <fork>false</fork>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!-- Maven Central had JavaFX 27 for Linux only on 24 December 2026 -->
+    <!-- Maven Central had JavaFX 27 for Linux only on 8 January 2027 -->
     <profile>
       <id>other-systems</id>
       <activation>
@@ -834,41 +807,6 @@
               <annotationProcessorPaths combine.self="override"/>
               <proc>none</proc>
             </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!-- google-java-format needs a newer JDK under Maven than Debian's default 17; ./pileus always provides one -->
-    <profile>
-      <id>formatting</id>
-      <activation>
-        <jdk>[21,)</jdk>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <version>3.11.0</version>
-            <configuration>
-              <java>
-                <googleJavaFormat>
-                  <version>2.0.0</version>
-                  <style>AOSP</style>
-                  <reflowLongStrings>false</reflowLongStrings>
-                </googleJavaFormat>
-                <removeUnusedImports/>
-                <formatAnnotations/>
-              </java>
-            </configuration>
-            <executions>
-              <execution>
-                <phase>validate</phase>
-                <goals>
-                  <goal>check</goal>
-                </goals>
-              </execution>
-            </executions>
           </plugin>
         </plugins>
       </build>
