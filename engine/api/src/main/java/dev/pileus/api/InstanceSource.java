@@ -105,6 +105,13 @@ public record InstanceSource(
         return of("copy", "", "", "", instance, project);
     }
 
+    /// Returns a source that copies an instance, or sends only its changes if the copy exists.
+    public static InstanceSource refresh(String instance, String project) {
+        return new InstanceSource(
+                "copy", "", "", Map.of(), "", "", instance, project, false, false, false, true, "",
+                "");
+    }
+
     private static InstanceSource of(
             String type,
             String alias,

@@ -223,6 +223,14 @@ public final class InstanceCalls {
         return calls.send(request).accepted();
     }
 
+    /// Moves a running container to another member: the server copies it, stops it, copies what has
+    /// changed and starts it there. Needs `instance_refresh_migration`.
+    public Accepted moveWithRestart(String project, String name, String target) {
+        var content = Map.of("name", name, "migration", true, "refresh", true);
+        var request = instance("POST", project, name).query("target", target).body(content);
+        return calls.send(request).accepted();
+    }
+
     /// Moves a stopped instance and its snapshots to another pool; needs `instance_pool_move`.
     public Accepted moveToPool(String project, String name, String pool) {
         return moveTo(project, name, "pool", pool);

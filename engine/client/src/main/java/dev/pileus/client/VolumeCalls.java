@@ -193,36 +193,58 @@ public final class VolumeCalls {
     /// @param target the member that gets it
     public Accepted copy(
             String pool, StorageVolume volume, String place, String name, String target) {
-        var current = current(pool, volume);
         boolean leavesMember = !volume.location().isEmpty() && !volume.location().equals(target);
-        if (leavesMember && !volume.project().equals(Project.DEFAULT)) {
+        var destination = new Destination(place, name, target, false);
+        return copy(
+                pool,
+                volume,
+                destination,
+                leavesMember && !volume.project().equals(Project.DEFAULT));
+    }
+
+    /// Copies a volume to another member under its own name, also on LXD 5.0.
+    ///
+    /// @param refresh whether the copy exists, so that only the changes are sent
+    public Accepted send(String pool, StorageVolume volume, String target, boolean refresh) {
+        return copy(pool, volume, new Destination(pool, volume.name(), target, refresh), true);
+    }
+
+    private record Destination(String pool, String name, String member, boolean refresh) {}
+
+    private Accepted copy(String pool, StorageVolume volume, Destination to, boolean mayNeedPull) {
+        var current = current(pool, volume);
+        var creation = volumes("POST", volume.project(), to.pool()).query("target", to.member());
+        if (mayNeedPull) {
             var server = calls.send(ApiRequest.root("GET")).as(Server.class);
-            if (needsPull(server)) {
-                var creation = volumes("POST", volume.project(), place).query("target", target);
-                return pull(pool, current, creation, name, server.environment().certificate());
+            if (needsPull(server, volume.project())) {
+                return pull(pool, current, creation, to, server.environment().certificate());
             }
         }
         var source =
                 new NewVolume.Source(
-                        "copy", volume.name(), pool, volume.location(), "", false, false);
+                        "copy", volume.name(), pool, volume.location(), "", false, to.refresh());
         var copy =
                 new NewVolume(
-                        name,
+                        to.name(),
                         StorageVolume.CUSTOM,
                         volume.contentType(),
                         current.description(),
                         current.config(),
                         source);
-        return calls.send(
-                        volumes("POST", volume.project(), place).query("target", target).body(copy))
-                .accepted();
+        return calls.send(creation.body(copy)).accepted();
     }
 
-    /// Incus 7 reads a plain copy from the right project, and lets no restricted project pull.
-    private static boolean needsPull(Server server) {
-        return server.product() == Product.INCUS
-                ? server.environment().serverVersion().matches("[0-6]\\..*")
-                : server.product() != Product.PILEUS;
+    /// LXD 5.0 has no plain copy between members. Incus 7 reads one from the right project, and
+    /// lets no restricted project pull.
+    private static boolean needsPull(Server server, String project) {
+        if (server.product() == Product.PILEUS) {
+            return false;
+        }
+        if (project.equals(Project.DEFAULT)) {
+            return !server.has("cluster_internal_custom_volume_copy");
+        }
+        return server.product() != Product.INCUS
+                || server.environment().serverVersion().matches("[0-6]\\..*");
     }
 
     /// Copies a volume between members by a pull migration, as between separate servers. On Incus
@@ -234,7 +256,7 @@ public final class VolumeCalls {
             String pool,
             StorageVolume volume,
             ApiRequest creation,
-            String name,
+            Destination to,
             String certificate) {
         var home =
                 calls.send(ApiRequest.of("GET", "cluster", "members", volume.location()))
@@ -255,11 +277,13 @@ public final class VolumeCalls {
                         "certificate",
                         certificate,
                         "secrets",
-                        sending.metadata());
+                        sending.metadata(),
+                        "refresh",
+                        to.refresh());
         var copy =
                 Map.of(
                         "name",
-                        name,
+                        to.name(),
                         "type",
                         StorageVolume.CUSTOM,
                         "content_type",

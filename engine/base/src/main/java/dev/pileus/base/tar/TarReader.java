@@ -3,7 +3,6 @@ package dev.pileus.base.tar;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.StreamCorruptedException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
@@ -45,6 +44,15 @@ public final class TarReader extends InputStream {
     /// Returns the number of bytes that have been read from the source.
     public long position() {
         return position;
+    }
+
+    /// Returns whether the current entry has an access or default ACL.
+    public boolean hasAcl() {
+        return records.all().stream()
+                .map(Map.Entry::getKey)
+                .anyMatch(key ->
+                        key.startsWith("SCHILY.acl.")
+                                || key.startsWith("SCHILY.xattr.system.posix_acl_"));
     }
 
     /// Skips the rest of the current entry, and returns the position of what follows it.

@@ -21,10 +21,12 @@ import dev.pileus.domain.peers.Message;
 import dev.pileus.domain.peers.Message.Done;
 import dev.pileus.domain.peers.Peers;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +35,8 @@ import org.slf4j.LoggerFactory;
 /// it does not start on the target, it is started here again. Thread-safe.
 public final class RunningMove {
     private static final Logger LOG = LoggerFactory.getLogger(RunningMove.class);
+
+    private static final Duration CLEAN_SHUTDOWN = Duration.ofMinutes(2);
 
     private final Database database;
     private final ThisMember here;
@@ -71,7 +75,7 @@ public final class RunningMove {
             Map<String, String> keys,
             TransferProgress progress)
             throws InterruptedException {
-        var stopped = new AtomicBoolean();
+        var stopped = new AtomicReference<@Nullable Instant>();
         try {
             work.alone(
                     instance.id(),
@@ -87,13 +91,15 @@ public final class RunningMove {
                                 progress,
                                 () -> stop(held, now, stopped));
                     });
-            if (stopped.get()) {
+            var since = stopped.get();
+            if (since != null) {
                 // Starts the instance on the target without holding its lock, which a migration
                 // back to this member needs.
                 peers.ask(target, new InstanceStart(instance.id()));
+                progress.downtime(Duration.between(since, time.instant()));
             }
         } catch (RuntimeException e) {
-            if (stopped.get()) {
+            if (stopped.get() != null) {
                 restart(instance);
             }
             throw e;
@@ -101,13 +107,29 @@ public final class RunningMove {
         migration.clearSource(instance.id());
     }
 
-    private void stop(Held held, StoredInstance instance, AtomicBoolean stopped)
+    /// Uses force only after a time that the user has set. An instance that outlasts its shutdown
+    /// otherwise fails the move, and is started again if it stops within as long again.
+    ///
+    /// @param stopped receives the time at which the shutdown begins
+    private void stop(
+            Held held, StoredInstance instance, AtomicReference<@Nullable Instant> stopped)
             throws InterruptedException {
-        if (power.power(instance).isUp()) {
-            stopped.set(true);
-            power.end(held, instance, InstanceSupervisor.timeout(instance));
-            power.stoppedForAWhile(held, instance);
+        if (!power.power(instance).isUp()) {
+            return;
         }
+        stopped.set(time.instant());
+        if (!instance.setting(InstanceSupervisor.SHUTDOWN_TIMEOUT).isEmpty()) {
+            power.end(held, instance, InstanceSupervisor.timeout(instance));
+        } else if (!power.shutDown(held, instance, CLEAN_SHUTDOWN)) {
+            power.shutDown(held, instance, CLEAN_SHUTDOWN);
+            throw new ApiException(
+                    500,
+                    "The instance did not shut down within %d seconds: raise its %s"
+                            .formatted(
+                                    CLEAN_SHUTDOWN.toSeconds(),
+                                    InstanceSupervisor.SHUTDOWN_TIMEOUT));
+        }
+        power.stoppedForAWhile(held, instance);
     }
 
     /// Starts the instance on this member after a failed move. If the move was committed, first

@@ -82,6 +82,11 @@ public final class TransferProgress {
         tell(time.instant());
     }
 
+    /// Reports how long the instance was down, from the beginning of its shutdown to its start.
+    void downtime(Duration down) {
+        progress.put("downtime_ms", down.toMillis());
+    }
+
     private void tell(Instant now) {
         told = now;
         var millis = Math.max(1, Duration.between(begin, now).toMillis());

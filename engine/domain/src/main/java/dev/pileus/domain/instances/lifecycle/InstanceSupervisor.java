@@ -34,6 +34,8 @@ import org.slf4j.LoggerFactory;
 /// Supervises this member's instances: autostarts them when the member starts, detects those that
 /// exit on their own, and stops them when the host shuts down.
 public final class InstanceSupervisor {
+    public static final String SHUTDOWN_TIMEOUT = "boot.host_shutdown_timeout";
+
     /// The tables whose changes can affect the limits and devices of running instances.
     public static final Set<String> TABLES =
             Set.of("profiles_config", "profiles_devices", "profiles_devices_config");
@@ -352,7 +354,7 @@ public final class InstanceSupervisor {
     /// Returns the time allowed for a shutdown that the server initiates:
     /// `boot.host_shutdown_timeout`, 30 seconds by default.
     public static Duration timeout(StoredInstance instance) {
-        return Duration.ofSeconds(number(instance, "boot.host_shutdown_timeout", USUAL_TIMEOUT));
+        return Duration.ofSeconds(number(instance, SHUTDOWN_TIMEOUT, USUAL_TIMEOUT));
     }
 
     private static int number(StoredInstance instance, String key, int usual) {
