@@ -11,7 +11,9 @@ import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.cluster.state.HeldMemory;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.RestoreMode;
+import dev.pileus.model.forecast.move.MoveMark;
 import dev.pileus.model.instances.InstanceRequest;
+import dev.pileus.model.instances.mover.FinishMoveRequest;
 import dev.pileus.model.members.MemberRequest;
 import dev.pileus.model.rolling.report.RunWords;
 import dev.pileus.model.text.Phrase;
@@ -39,6 +41,7 @@ import picocli.CommandLine.TypeConversionException;
             PlanMembershipCommand.Replace.class,
             PlanCommand.Remove.class,
             PlanCommand.Move.class,
+            PlanCommand.FinishMove.class,
             PlanCommand.Balance.class,
             PlanCertificateCommand.class
         })
@@ -64,9 +67,31 @@ final class PlanCommand {
                 description = "what to do with all instances: ${COMPLETION-CANDIDATES}")
         EvacuationMode mode = EvacuationMode.AUTOMATIC;
 
+        @Option(
+                names = "--leave",
+                paramLabel = "[PROJECT/]INSTANCE",
+                description =
+                        "leave this instance stopped, instead of copying its local volumes; repeatable")
+        List<String> staying = new ArrayList<>();
+
         @Override
         PlanRequest request(ConnectedCluster cluster, ClusterImage image) {
-            return new MemberRequest.Evacuate(known(member, image), mode);
+            known(member, image);
+            return new MemberRequest.Evacuate(
+                    member, mode, staying.stream().map(typed -> resident(typed, image)).toList());
+        }
+
+        private InstanceKey resident(String typed, ClusterImage image) {
+            var parts = typed.split("/", 2);
+            var key =
+                    parts.length == 2
+                            ? new InstanceKey(parts[0], parts[1])
+                            : new InstanceKey(Project.DEFAULT, typed);
+            if (image.instance(key).filter(found -> found.location().equals(member)).isEmpty()) {
+                throw new CommandFailure(
+                        Phrase.of("command.plan.notOnMember", key.title(), member));
+            }
+            return key;
         }
     }
 
@@ -112,20 +137,11 @@ final class PlanCommand {
                 description = "the member that gets them")
         String member = "";
 
-        @Option(
-                names = "--project",
-                paramLabel = "PROJECT",
-                description =
-                        "the project of the instances (else: that of the connection, or default)")
-        String project = "";
+        @Mixin private final ProjectOption project = new ProjectOption();
 
         @Override
         PlanRequest request(ConnectedCluster cluster, ClusterImage image) {
-            var chosen =
-                    Stream.of(project, cluster.connection().connection().project())
-                            .filter(name -> !name.isEmpty())
-                            .findFirst()
-                            .orElse(Project.DEFAULT);
+            var chosen = project.of(cluster);
             ClusterReading.require(image, Part.INSTANCES);
             var keys =
                     instances.stream()
@@ -139,6 +155,43 @@ final class PlanCommand {
                 }
             }
             return new InstanceRequest.Move(keys, known(member, image));
+        }
+    }
+
+    @Command(
+            name = "finish-move",
+            description = "Plans completing or taking back a move that has not ended.")
+    static final class FinishMove extends PlanningCommand {
+        @Parameters(paramLabel = "INSTANCE", description = "the instance that was being moved")
+        String instance = "";
+
+        @Mixin private final ProjectOption project = new ProjectOption();
+
+        @Override
+        PlanRequest request(ConnectedCluster cluster, ClusterImage image) {
+            ClusterReading.require(image, Part.INSTANCES);
+            var key = new InstanceKey(project.of(cluster), instance);
+            if (MoveMark.all(image.instances()).stream()
+                    .noneMatch(mark -> mark.fellows().contains(key))) {
+                throw new CommandFailure(Phrase.of("command.plan.noMove", key.title()));
+            }
+            return new FinishMoveRequest(key);
+        }
+    }
+
+    static final class ProjectOption {
+        @Option(
+                names = "--project",
+                paramLabel = "PROJECT",
+                description =
+                        "the project of the instances (else: that of the connection, or default)")
+        String project = "";
+
+        String of(ConnectedCluster cluster) {
+            return Stream.of(project, cluster.connection().connection().project())
+                    .filter(name -> !name.isEmpty())
+                    .findFirst()
+                    .orElse(Project.DEFAULT);
         }
     }
 

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.pileus.model.change.power.PauseMark;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.Command;
+import dev.pileus.testkit.GateProxy;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.RealIncus;
 import java.io.IOException;

@@ -6,6 +6,7 @@ import dev.pileus.api.Json;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.Command;
+import dev.pileus.testkit.GateProxy;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.RealBtrfs;
 import dev.pileus.testkit.RealCluster;

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.Json;
 import dev.pileus.testkit.Command;
+import dev.pileus.testkit.GateProxy;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealCluster;
 import java.nio.file.Files;

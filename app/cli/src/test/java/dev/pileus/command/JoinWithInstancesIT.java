@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.Command;
+import dev.pileus.testkit.GateProxy;
 import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.model.change.power.PauseMark;
+import dev.pileus.testkit.GateProxy;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.RealIncus;
 import java.nio.file.Path;

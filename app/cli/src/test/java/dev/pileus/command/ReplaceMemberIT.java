@@ -3,6 +3,7 @@ package dev.pileus.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.testkit.Command;
+import dev.pileus.testkit.GateProxy;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.PileusCluster;

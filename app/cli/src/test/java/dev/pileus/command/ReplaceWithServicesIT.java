@@ -7,6 +7,7 @@ import dev.pileus.api.MemberStatus;
 import dev.pileus.testkit.CephCluster;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.Command;
+import dev.pileus.testkit.GateProxy;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealCeph;

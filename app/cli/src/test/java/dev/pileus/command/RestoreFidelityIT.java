@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.client.ClientSettings;
 import dev.pileus.client.ServerClient;
+import dev.pileus.model.archives.InstanceOverrides;
+import dev.pileus.model.archives.MemberUpload;
 import dev.pileus.model.backup.restore.ArchiveImport;
 import dev.pileus.model.backup.restore.ConfigRewrite;
 import dev.pileus.model.backup.restore.ImportTarget;
-import dev.pileus.model.backup.restore.InstanceOverrides;
-import dev.pileus.model.backup.restore.MemberUpload;
 import dev.pileus.model.backup.store.BackupFolder;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.testkit.ClusterOptions;

@@ -15,7 +15,7 @@ public final class GeneratedTree {
             List.of("", "", "' a,b\\c'", "日本", "$(printf '\\377\\nx')", "x".repeat(120));
 
     /// An ACL that lets user 1001 read, as the value of an extended attribute.
-    static final String ACL =
+    public static final String ACL =
             "0x0200000001000700ffffffff02000400e903000004000500ffffffff10000500ffffffff20000500ffffffff";
 
     /// Shell commands with `$d` as an existing directory, `$f` as an existing file, `$p` as a new

@@ -267,7 +267,7 @@ final class PlanDialogController {
             detailed = content;
             details.getChildren().setAll(PlanDetails.of(planned, briefing.notes(), messages));
         }
-        stepsFold = execution.isEmpty() && briefing.foldsSteps();
+        stepsFold = execution.isEmpty() && briefing.foldsSteps() && !change.leadsWithTable();
         fold();
     }
 

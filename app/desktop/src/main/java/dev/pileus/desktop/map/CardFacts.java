@@ -210,7 +210,12 @@ final class CardFacts {
             note = messages.text("map.row.from", move.get().from());
         } else if (move.isPresent()) {
             role = Role.LEAVES;
-            note = messages.text("map.row.to", move.get().to());
+            var copied = move.get().copied();
+            note =
+                    messages.text(
+                            copied.isEmpty() ? "map.row.to" : "map.row.copying",
+                            move.get().to(),
+                            copied);
         }
         return new Row(
                 dot,

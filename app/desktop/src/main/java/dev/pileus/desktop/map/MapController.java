@@ -14,6 +14,7 @@ import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.cluster.state.Restarts;
 import dev.pileus.model.forecast.FailureImpact;
 import dev.pileus.model.forecast.RaftOverview;
+import dev.pileus.model.forecast.move.MoveMark;
 import dev.pileus.model.forecast.status.DatabaseClients;
 import dev.pileus.model.forecast.status.WhatIf;
 import dev.pileus.model.join.ExpectedMembers;
@@ -253,7 +254,7 @@ public final class MapController {
         if (past.isPresent()) {
             return;
         }
-        cards = CardContent.allOf(image);
+        cards = CardContent.allOf(MoveMark.withoutTemporary(image));
         cards.replaceAll((_, card) -> card.marking(failed));
         facts = new CardFacts(image, moves.orRunning(image), texts);
         impacts = FailureMarks.ofDomains(image);

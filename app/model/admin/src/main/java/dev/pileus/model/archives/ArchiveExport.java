@@ -13,6 +13,7 @@ import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.UUID;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,11 @@ import org.slf4j.LoggerFactory;
 /// server. Methods block.
 public record ArchiveExport(ServerApi server, ExportSource source, ExportOptions options) {
     private static final Logger LOG = LoggerFactory.getLogger(ArchiveExport.class);
+
+    /// The compressions to ask for if the archive is not kept in them, the cheapest first. `none`
+    /// is not among them: Incus never ends such an export if its client has gone, nor one that has
+    /// filled the server's disk.
+    public static final List<String> FAST_ALGORITHMS = List.of("zstd -1", "gzip -1", "gzip");
 
     /// The overall progress (0 to 1) once the server has written the archive and the download
     /// begins.

@@ -8,32 +8,49 @@ import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.server.StorageCapabilities;
 import dev.pileus.model.cluster.ties.RootDisks;
 import dev.pileus.model.forecast.Destination;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.InstanceForecast;
+import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
+import dev.pileus.model.forecast.move.MoveMethod;
+import dev.pileus.model.forecast.move.PlannedMove;
 import dev.pileus.model.text.Remark;
 import java.util.Optional;
-import java.util.Set;
 
 /// Finds the containers and volumes that a server moves with rsync, which splits hard links and
 /// drops ACLs.
 public final class RsyncLosses {
-    /// The drivers that send their own stream to a pool of the same driver.
-    public static final Set<String> STREAMING = Set.of("btrfs", "zfs", "ceph");
 
     private RsyncLosses() {}
 
-    /// Returns the effect of an evacuation on an instance that may leave its member.
-    public static Optional<Effect> of(ClusterImage image, InstanceForecast forecast) {
+    /// Returns the effect of an evacuation on an instance. One that the console moves itself keeps
+    /// its files, unless nothing can and the user has asked for the migration.
+    public static Optional<Effect> of(
+            ClusterImage image, EvacuationForecast evacuation, InstanceForecast forecast) {
         var destination = forecast.destination();
         boolean leaves =
                 !destination.targets().isEmpty()
                         || destination instanceof Destination.NotPredictable;
-        return leaves ? betweenMembers(image, forecast.key()) : Optional.empty();
+        return leaves ? of(image, evacuation, forecast.key()) : Optional.empty();
     }
 
-    /// Returns the effect of a move to another member, which copies nothing on a shared pool.
-    public static Optional<Effect> betweenMembers(ClusterImage image, InstanceKey key) {
+    /// Returns the effect on an instance that an evacuation or a restore moves.
+    public static Optional<Effect> of(
+            ClusterImage image, MaintenanceForecast forecast, InstanceKey key) {
+        return forecast.move(key).map(move -> of(move, key)).orElseGet(() -> byServer(image, key));
+    }
+
+    /// Returns the effect of the console's own move on one of its instances.
+    public static Optional<Effect> of(PlannedMove move, InstanceKey key) {
+        return Optional.of(of(Affected.of(key)))
+                .filter(_ -> move.treats(key, MoveMethod.LinksAndAcls.LOST));
+    }
+
+    /// Returns the effect of the server's move to another member, which copies nothing on a shared
+    /// pool.
+    private static Optional<Effect> byServer(ClusterImage image, InstanceKey key) {
         return image.instance(key)
                 .filter(RootDisks.shared(image).negate())
                 .flatMap(instance -> toPool(image, instance, RootDisks.pool(instance)));
@@ -43,7 +60,8 @@ public final class RsyncLosses {
     public static Optional<Effect> toPool(ClusterImage image, Instance instance, String pool) {
         var from = image.definitions().pool(RootDisks.pool(instance)).map(StoragePool::driver);
         var to = image.definitions().pool(pool).map(StoragePool::driver);
-        boolean streams = from.equals(to) && from.filter(STREAMING::contains).isPresent();
+        boolean streams =
+                from.equals(to) && from.filter(StorageCapabilities.STREAMING::contains).isPresent();
         if (streams
                 || pool.isEmpty()
                 || instance.isVirtualMachine()
@@ -59,7 +77,7 @@ public final class RsyncLosses {
                 image.definitions()
                                 .pool(pool)
                                 .map(StoragePool::driver)
-                                .filter(STREAMING::contains)
+                                .filter(StorageCapabilities.STREAMING::contains)
                                 .isPresent()
                         || !volume.contentType().equals(StorageVolume.FILESYSTEM)
                         || !image.capabilities().instances().migratesWithRsync();

@@ -6,6 +6,7 @@ import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlanSheet.State;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.FollowUp;
+import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.RefusedPlan;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.expected.ExpectedInstance;
@@ -24,6 +25,7 @@ import dev.pileus.model.forecast.maintenance.RestoreForecast;
 import dev.pileus.model.forecast.status.InstanceTexts;
 import dev.pileus.model.forecast.status.QuorumTexts;
 import dev.pileus.model.instances.PowerChange;
+import dev.pileus.model.instances.mover.MoveTexts;
 import dev.pileus.model.members.maintenance.MaintenanceEffects;
 import dev.pileus.model.members.maintenance.MaintenanceProgress;
 import dev.pileus.model.members.maintenance.MaintenanceResult;
@@ -43,33 +45,46 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The evacuation or restore of a member, with one row per instance. The server runs it as a single
-/// operation, which the activity pane already shows.
+/// The evacuation or restore of a member, with one row per instance.
 ///
 /// @param domain the member's new failure domain; empty to keep the current one
 /// @param ceph whether the member is evacuated while its Ceph daemons keep running
+/// @param notes the effects that offer another way
 public record MaintenancePlan(
         MaintenanceForecast forecast,
         StockCommands commands,
         String domain,
         boolean ceph,
-        ServiceWarnings services)
+        ServiceWarnings services,
+        List<Effect> notes)
         implements PlannedChange {
 
     /// Returns the plan of a forecast alone, for a caller that asks the host's services itself.
     public static MaintenancePlan of(MaintenanceForecast forecast, StockCommands commands) {
-        return new MaintenancePlan(forecast, commands, "", false, ServiceWarnings.NONE);
+        return new MaintenancePlan(forecast, commands, "", false, ServiceWarnings.NONE, List.of());
     }
 
     public static MaintenancePlan evacuation(
             ClusterImage image, String member, EvacuationMode mode, StockCommands commands) {
-        var forecast = EvacuationForecast.of(image, member, mode, commands.remote());
+        return evacuation(
+                image,
+                EvacuationForecast.of(image, member, mode, commands.remote()),
+                commands,
+                List.of());
+    }
+
+    static MaintenancePlan evacuation(
+            ClusterImage image,
+            EvacuationForecast forecast,
+            StockCommands commands,
+            List<Effect> notes) {
+        var member = forecast.member();
         boolean ceph = image.member(member).filter(MemberImage::hasManagedCeph).isPresent();
         var services =
                 forecast.canRun() && MaintenanceRefusals.of(forecast, image).isEmpty()
                         ? ServiceWarnings.ofEvacuation(image, member)
                         : ServiceWarnings.NONE;
-        return new MaintenancePlan(forecast, commands, "", ceph, services);
+        return new MaintenancePlan(forecast, commands, "", ceph, services, notes);
     }
 
     public static MaintenancePlan restore(
@@ -79,7 +94,8 @@ public record MaintenancePlan(
             String domain,
             StockCommands commands) {
         var forecast = RestoreForecast.of(image, member, mode, commands.remote());
-        return new MaintenancePlan(forecast, commands, domain, false, ServiceWarnings.NONE);
+        return new MaintenancePlan(
+                forecast, commands, domain, false, ServiceWarnings.NONE, List.of());
     }
 
     /// Returns this plan, or a [RefusedPlan] if a fault that Health reports is certain to fail it.
@@ -122,8 +138,12 @@ public record MaintenancePlan(
 
     /// Returns the equivalent commands of the stock client, one a line.
     String commandLines() {
-        var following =
-                forecast.steps().stream().map(PlanStep::command).collect(Collectors.joining("\n"));
+        var lines =
+                forecast.steps().isEmpty()
+                        ? forecast.moves().stream()
+                                .flatMap(move -> move.commands(commands).stream())
+                        : forecast.steps().stream().map(PlanStep::command);
+        var following = lines.collect(Collectors.joining("\n"));
         if (!changesDomain()) {
             return following;
         }
@@ -147,15 +167,30 @@ public record MaintenancePlan(
 
     @Override
     public List<Effect> effects(ClusterImage image) {
-        return Stream.concat(
-                        services.effects().stream(),
-                        MaintenanceEffects.of(forecast, image).stream())
+        return Stream.of(services.effects(), MaintenanceEffects.of(forecast, image), notes)
+                .flatMap(List::stream)
                 .toList();
     }
 
     @Override
     public boolean isNoticed() {
         return true;
+    }
+
+    @Override
+    public boolean leadsWithTable() {
+        return true;
+    }
+
+    /// The activity pane shows the server's operation by itself, but not the console's moves.
+    @Override
+    public Optional<Phrase> activity() {
+        var key =
+                forecast instanceof EvacuationForecast
+                        ? "plan.evacuate.title"
+                        : "plan.restore.title";
+        return Optional.of(Phrase.of(key, forecast.member()))
+                .filter(_ -> !forecast.moves().isEmpty());
     }
 
     @Override
@@ -209,18 +244,30 @@ public record MaintenancePlan(
         for (var instance : result.instances()) {
             boolean doubtful =
                     !confirmed && instance.verdict() == InstanceResult.Verdict.AS_PLANNED;
-            states.put(instance.instance(), doubtful ? State.DONE : state(instance));
+            var measured =
+                    Optional.ofNullable(result.downtimes().get(instance.instance()))
+                            .filter(_ -> instance.verdict() == InstanceResult.Verdict.AS_PLANNED)
+                            .map(down ->
+                                    new State(
+                                            Phrase.of("move.down.row", MoveTexts.measured(down)),
+                                            Tone.OK));
+            states.put(
+                    instance.instance(), measured.orElse(doubtful ? State.DONE : state(instance)));
         }
-        var remarks =
-                result.isDone()
-                        ? List.of(OutcomeTexts.completed(result, confirmed && result.isAsPlanned()))
-                        : OutcomeTexts.of(result);
+        var remarks = new ArrayList<Remark>();
+        if (result.isDone()) {
+            var completed = OutcomeTexts.completed(result, confirmed && result.isAsPlanned());
+            remarks.add(ceph ? OutcomeTexts.withCeph(completed, forecast) : completed);
+        } else {
+            remarks.addAll(OutcomeTexts.of(result));
+        }
+        if (!result.downtimes().isEmpty()) {
+            remarks.add(new Remark(Tone.NEUTRAL, MoveTexts.downtimes(result.downtimes())));
+        }
         var stopped = result.leftStopped().stream().map(InstanceResult::instance).toList();
         return new Outcome(
                 result.isDone(),
-                ceph && result.isDone()
-                        ? List.of(OutcomeTexts.withCeph(remarks.getFirst(), forecast))
-                        : remarks,
+                remarks,
                 states,
                 stopped.isEmpty()
                         ? Optional.empty()

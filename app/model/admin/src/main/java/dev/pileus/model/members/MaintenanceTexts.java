@@ -13,9 +13,11 @@ import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
 import dev.pileus.model.forecast.maintenance.Obstacle;
 import dev.pileus.model.forecast.maintenance.RestoreForecast;
 import dev.pileus.model.forecast.maintenance.RestoreForecast.ReturnForecast;
+import dev.pileus.model.forecast.move.PlannedMove;
 import dev.pileus.model.forecast.start.StartRisk;
 import dev.pileus.model.forecast.status.CautionTexts;
 import dev.pileus.model.forecast.status.InstanceTexts;
+import dev.pileus.model.instances.mover.MoveTexts;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -80,7 +82,7 @@ public final class MaintenanceTexts {
         var risks = forecast.failures();
         var rows =
                 Stream.concat(
-                                forecast.returning().stream().map(this::row),
+                                forecast.returning().stream().map(one -> row(forecast, one)),
                                 forecast.starting().stream()
                                         .map(one -> startingRow(member, one, risks)))
                         .toList();
@@ -127,18 +129,23 @@ public final class MaintenanceTexts {
                 .findFirst();
     }
 
+    /// Hides the action, which the last column tells in words.
     private List<String> heads(String place) {
-        return Stream.of("plan.instance", "plan.action", place, "plan.meanwhile", "plan.why")
-                .map(messages::text)
-                .toList();
+        return List.of(
+                messages.text("plan.instance"),
+                "",
+                messages.text(place),
+                messages.text("plan.meanwhile"),
+                messages.text("move.how"));
     }
 
     /// Returns one row per instance, with its action and destination.
     List<PlanSheet.Row> rows(EvacuationForecast forecast) {
-        return forecast.instances().stream().map(one -> row(forecast.member(), one)).toList();
+        return forecast.instances().stream().map(one -> row(forecast, one)).toList();
     }
 
-    private PlanSheet.Row row(String member, InstanceForecast one) {
+    private PlanSheet.Row row(EvacuationForecast forecast, InstanceForecast one) {
+        var move = forecast.move(one.key());
         var destination = one.destination();
         return new PlanSheet.Row(
                 one.key(),
@@ -148,20 +155,37 @@ public final class MaintenanceTexts {
                                 + (destination instanceof Destination.Deleted
                                         ? "delete"
                                         : one.action().word())),
-                messages.text(InstanceTexts.destination(member, destination)),
-                messages.text(meanwhile(one.meanwhile())),
-                messages.text(InstanceTexts.why(one)),
+                messages.text(InstanceTexts.destination(forecast.member(), destination)),
+                messages.text(meanwhile(one.meanwhile(), move)),
+                messages.text(how(one, move)),
                 tone(one));
     }
 
-    private PlanSheet.Row row(ReturnForecast one) {
+    private static Phrase how(InstanceForecast one, Optional<PlannedMove> move) {
+        if (move.isEmpty()) {
+            var how =
+                    one.destination() instanceof Destination.StaysHere && !one.action().moves()
+                            ? "move.stays"
+                            : "move.byServer";
+            boolean plain = one.destination().targets().isEmpty() && how.equals("move.byServer");
+            return plain ? InstanceTexts.why(one) : Phrase.of(how, InstanceTexts.why(one));
+        }
+        var how = MoveTexts.how(move.get(), one.key());
+        return one.scriptlet().isPresent()
+                ? new Phrase.Joined("; ", List.of(how, InstanceTexts.why(one)))
+                : how;
+    }
+
+    private PlanSheet.Row row(RestoreForecast forecast, ReturnForecast one) {
+        var move = forecast.move(one.key());
+        var how = move.map(planned -> MoveTexts.how(planned, one.key()));
         return new PlanSheet.Row(
                 one.key(),
                 one.key().title(),
                 messages.text("plan.movesBack"),
                 one.from(),
-                messages.text(meanwhile(one.meanwhile())),
-                messages.text("plan.why.origin"),
+                messages.text(meanwhile(one.meanwhile(), move)),
+                messages.text(how.orElse(Phrase.of("move.byServer", Phrase.of("plan.why.origin")))),
                 one.meanwhile() == UserImpact.STARTS_THERE ? Tone.OK : tone(one.meanwhile()));
     }
 
@@ -180,7 +204,7 @@ public final class MaintenanceTexts {
                 messages.text("plan.startsAgain"),
                 member,
                 messages.text(
-                        failure.map(MaintenanceTexts::meanwhile)
+                        failure.map(impact -> meanwhile(impact))
                                 .orElse(Phrase.of("plan.meanwhile.startsAgain"))),
                 messages.text("plan.why.wasRunning"),
                 failure.map(MaintenanceTexts::tone).orElse(Tone.OK));
@@ -242,7 +266,16 @@ public final class MaintenanceTexts {
     }
 
     private static List<Remark> remarks(MaintenancePlan plan) {
-        return Stream.concat(plan.obstacles().stream(), plan.cautions().stream()).toList();
+        var forecast = plan.forecast();
+        var notes = forecast.canRun() ? notes(forecast) : List.<Remark>of();
+        return Stream.of(plan.obstacles(), plan.cautions(), notes).flatMap(List::stream).toList();
+    }
+
+    /// Returns the remarks on the console's own moves, which need no consent.
+    private static List<Remark> notes(MaintenanceForecast forecast) {
+        var notes = new ArrayList<>(MoveTexts.notes(forecast.moves()));
+        notes.addAll(ShutdownLimit.remarks(forecast.shutdowns()));
+        return notes;
     }
 
     static List<Remark> obstacles(MaintenanceForecast forecast) {
@@ -258,10 +291,16 @@ public final class MaintenanceTexts {
         for (var caution : forecast.cautions()) {
             CautionTexts.remark(forecast.member(), caution).ifPresent(remarks::add);
         }
-        forecast.moves().forEach(move -> remarks.add(move.remark()));
-        remarks.addAll(ShutdownLimit.remarks(forecast.shutdowns()));
+
         forecast.sharing().forEach(risk -> remarks.add(risk.remark()));
         return List.copyOf(remarks);
+    }
+
+    private static Phrase meanwhile(UserImpact impact, Optional<PlannedMove> move) {
+        return impact == UserImpact.RESTARTS
+                        && move.filter(PlannedMove::copiesWhileStopped).isPresent()
+                ? Phrase.of("move.down.copy")
+                : meanwhile(impact);
     }
 
     private static Phrase meanwhile(UserImpact impact) {

@@ -3,23 +3,28 @@ package dev.pileus.model.members;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.model.change.Footprint;
 import dev.pileus.model.change.Need;
+import dev.pileus.model.change.OmittedIfEmpty;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.Right;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.definitions.VolumeListing;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.forecast.RestoreMode;
+import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.instances.move.ReplicaReadiness;
 import dev.pileus.model.members.maintenance.DisplacedInstances;
+import dev.pileus.model.members.maintenance.VolumeSizes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A change of cluster members.
 public sealed interface MemberRequest extends PlanRequest {
@@ -43,8 +48,19 @@ public sealed interface MemberRequest extends PlanRequest {
     }
 
     /// Moves or stops the instances of a member and puts it into maintenance.
+    ///
+    /// @param staying instances that stay stopped, so that their local volumes are not copied
     @JsonTypeName("member.evacuate")
-    record Evacuate(String member, EvacuationMode mode) implements MemberRequest {
+    record Evacuate(String member, EvacuationMode mode, @OmittedIfEmpty List<InstanceKey> staying)
+            implements MemberRequest {
+        public Evacuate {
+            staying = List.copyOf(staying);
+        }
+
+        public Evacuate(String member, EvacuationMode mode) {
+            this(member, mode, List.of());
+        }
+
         @Override
         public Entity subject() {
             return new Entity.Member(member);
@@ -52,16 +68,26 @@ public sealed interface MemberRequest extends PlanRequest {
 
         @Override
         public List<Need<?>> needs(ClusterImage image) {
-            return Quorum.of(image).holds()
-                    ? ReplicaReadiness.of(image.instancesOn(member).stream())
-                    : List.of();
+            var needs = new ArrayList<Need<?>>();
+            if (Quorum.of(image).holds()) {
+                needs.addAll(ReplicaReadiness.of(image.instancesOn(member).stream()));
+                VolumeSizes.of(image, member).ifPresent(needs::add);
+            }
+            return needs;
         }
 
         @Override
         public PlannedChange draft(PlanFacts facts) {
             var image = ReplicaReadiness.inform(facts);
-            return MaintenancePlan.evacuation(image, member, mode, facts.commands())
+            var forecast = EvacuationForecast.of(image, member, mode, facts.remote(), staying);
+            var large = VolumeSizes.effects(facts, forecast, this::leaving);
+            return MaintenancePlan.evacuation(image, forecast, facts.commands(), large)
                     .orRefused(image);
+        }
+
+        private Evacuate leaving(InstanceKey instance) {
+            return new Evacuate(
+                    member, mode, Stream.concat(staying.stream(), Stream.of(instance)).toList());
         }
 
         @Override

@@ -366,7 +366,12 @@ class DegradedPlansTest {
         var inPlace = restore(three().status("Evacuated", "m3"), "m3");
         var moved =
                 new MaintenancePlan(
-                        inPlace.forecast(), COMMANDS, "rack-z", false, ServiceWarnings.NONE);
+                        inPlace.forecast(),
+                        COMMANDS,
+                        "rack-z",
+                        false,
+                        ServiceWarnings.NONE,
+                        List.of());
         var caution = Remark.caution("plan.caution.domain", "m3", "rack-z");
 
         assertThat(inPlace.cautions()).isEmpty();

@@ -26,7 +26,8 @@ class MaintenanceRunnerTest {
                         .image();
         try (var server = Script.start();
                 var client = server.client()) {
-            server.answers("/1.0/instances/db1", "{\"status_code\":102,\"location\":\"m2\"}");
+            server.answers("/1.0/instances", "[]")
+                    .answers("/1.0/instances/db1", "{\"status_code\":102,\"location\":\"m2\"}");
 
             var result =
                     new MaintenanceRunner(

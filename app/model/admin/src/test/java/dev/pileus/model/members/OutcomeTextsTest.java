@@ -84,7 +84,8 @@ class OutcomeTextsTest {
                 new StockCommands(image.server().product(), ""),
                 "",
                 ceph,
-                ServiceWarnings.NONE);
+                ServiceWarnings.NONE,
+                List.of());
     }
 
     private static MaintenanceResult completed(MaintenancePlan plan) {

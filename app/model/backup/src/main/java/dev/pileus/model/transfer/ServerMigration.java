@@ -66,7 +66,7 @@ final class ServerMigration {
                 survey.mode() == Mode.AUTO
                         ? List.of(Mode.PULL, Mode.PUSH, Mode.RELAY)
                         : List.of(survey.mode())) {
-            if (mode == Mode.PULL && survey.targetRules().blocksPull()) {
+            if (mode == Mode.PULL && survey.targetRules().isRestricted()) {
                 continue;
             }
             if (mode == Mode.RELAY) {

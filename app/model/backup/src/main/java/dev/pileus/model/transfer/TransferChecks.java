@@ -75,7 +75,7 @@ final class TransferChecks {
                 "transfer.rule.export",
                 survey.originalTitle());
         found.refuseIf(
-                survey.mode() == Mode.PULL && survey.targetRules().blocksPull(),
+                survey.mode() == Mode.PULL && survey.targetRules().isRestricted(),
                 "transfer.rule.pull",
                 target.name());
         found.refuseIf(survey.crossesProducts() && !archives, "transfer.products");

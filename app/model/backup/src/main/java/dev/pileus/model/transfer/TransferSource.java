@@ -1,6 +1,7 @@
 package dev.pileus.model.transfer;
 
 import dev.pileus.api.Server;
+import dev.pileus.model.cluster.ties.ProjectRules;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.ConnectionNames;
 import java.util.HashMap;

@@ -5,16 +5,17 @@ import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.api.StoragePool;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.archives.ImportPlan;
+import dev.pileus.model.archives.MemberUpload;
 import dev.pileus.model.backup.restore.ConfigRewrite;
 import dev.pileus.model.backup.restore.ImportTarget;
 import dev.pileus.model.backup.restore.KeyTranslation;
-import dev.pileus.model.backup.restore.MemberUpload;
 import dev.pileus.model.change.Sources;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.server.Capabilities;
-import dev.pileus.model.definitions.RsyncLosses;
+import dev.pileus.model.cluster.server.StorageCapabilities;
+import dev.pileus.model.cluster.ties.ProjectRules;
 import dev.pileus.model.instances.copies.DeviceFilters;
 import dev.pileus.model.resources.stored.Stored;
 import dev.pileus.model.resources.stored.StoredObjects;
@@ -152,10 +153,8 @@ public record TransferSurvey(
         return moves() || makesStandby() || instance().isUp();
     }
 
-    /// Returns the key of a restricted project that allows volatile keys for this instance.
     String lowLevelKey() {
-        return "restricted.%s.lowlevel"
-                .formatted(instance().isVirtualMachine() ? "virtual-machines" : "containers");
+        return ProjectRules.lowLevelKey(instance());
     }
 
     /// Returns whether the instance was copied from the one that it is now sent onto.
@@ -291,7 +290,7 @@ public record TransferSurvey(
         var driver = target.image().definitions().pool(place().pool()).map(StoragePool::driver);
         return !instance().isVirtualMachine()
                 && Capabilities.of(source.server()).instances().migratesWithRsync()
-                && driver.filter(RsyncLosses.STREAMING::contains)
+                && driver.filter(StorageCapabilities.STREAMING::contains)
                         .filter(source.driver()::equals)
                         .isEmpty();
     }

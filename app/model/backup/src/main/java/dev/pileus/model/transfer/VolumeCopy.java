@@ -10,6 +10,7 @@ import dev.pileus.model.change.Right;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.ties.ProjectRules;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.ArrayList;

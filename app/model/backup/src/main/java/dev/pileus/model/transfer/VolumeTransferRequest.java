@@ -13,6 +13,7 @@ import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.cluster.ties.ProjectRules;
 import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.definitions.VolumeChange;
 import dev.pileus.model.text.Phrase;

@@ -13,6 +13,7 @@ import dev.pileus.api.StorageVolume;
 import dev.pileus.model.backup.restore.ConfigRewrite;
 import dev.pileus.model.backup.restore.FirmwareKeys;
 import dev.pileus.model.backup.restore.KeyTranslation;
+import dev.pileus.model.cluster.ties.ProjectRules;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.transfer.TransferOptions.Kind;

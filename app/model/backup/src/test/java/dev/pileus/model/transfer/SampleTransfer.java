@@ -1,9 +1,10 @@
 package dev.pileus.model.transfer;
 
 import dev.pileus.api.Instance;
+import dev.pileus.model.archives.MemberUpload;
 import dev.pileus.model.backup.restore.ConfigRewrite;
 import dev.pileus.model.backup.restore.ImportTarget;
-import dev.pileus.model.backup.restore.MemberUpload;
+import dev.pileus.model.cluster.ties.ProjectRules;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.Scene;

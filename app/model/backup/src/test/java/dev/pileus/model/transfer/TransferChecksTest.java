@@ -18,6 +18,7 @@ import dev.pileus.model.backup.restore.KeyTranslation;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.LxdStandIn;
 import dev.pileus.model.cluster.UnreadPart.Part;
+import dev.pileus.model.cluster.ties.ProjectRules;
 import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.text.Phrase;

@@ -2,8 +2,8 @@ package dev.pileus.model.transfer;
 
 import dev.pileus.api.Json;
 import dev.pileus.api.StorageVolume;
+import dev.pileus.model.archives.MemberUpload;
 import dev.pileus.model.backup.restore.ConfigRewrite;
-import dev.pileus.model.backup.restore.MemberUpload;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.cluster.ClusterImage;

@@ -7,7 +7,9 @@ import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.state.Origins;
 import dev.pileus.model.cluster.state.PlacementGroups;
+import dev.pileus.model.forecast.move.MoveMark;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// The keys by which an instance names a member or a group. Servers restore them unchecked from
 /// snapshots and archives. The next evacuation then finds no target for the instance, or the
@@ -22,7 +25,7 @@ import java.util.function.Consumer;
 public final class PlacementKeys {
     private static final Duration UPDATE_TIMEOUT = Duration.ofMinutes(5);
     private static final List<String> VOLATILE =
-            List.of(Instance.CLUSTER_GROUP, Instance.EVACUATE_ORIGIN);
+            List.of(Instance.CLUSTER_GROUP, Instance.EVACUATE_ORIGIN, Origins.OWN_KEY);
 
     private PlacementKeys() {}
 
@@ -56,7 +59,16 @@ public final class PlacementKeys {
 
     /// Removes an imported instance's origin, and a cluster group that does not exist; blocks.
     public static void afterImport(StepContext context, InstanceKey key) {
-        mend(context, key, config -> config.remove(Instance.EVACUATE_ORIGIN));
+        mend(
+                context,
+                key,
+                config ->
+                        config.keySet()
+                                .removeAll(
+                                        List.of(
+                                                Instance.EVACUATE_ORIGIN,
+                                                Origins.OWN_KEY,
+                                                MoveMark.KEY)));
     }
 
     /// Gives an instance the keys back that it had before the restore of a snapshot, which does not
@@ -66,8 +78,9 @@ public final class PlacementKeys {
                 context,
                 InstanceKey.of(before),
                 config ->
-                        VOLATILE.forEach(
-                                name -> config.compute(name, (_, _) -> before.config().get(name))));
+                        Stream.concat(VOLATILE.stream(), Stream.of(MoveMark.KEY))
+                                .forEach(name ->
+                                        config.compute(name, (_, _) -> before.config().get(name))));
     }
 
     /// Reports a failure as a finding, since a retry of the step would restore again.

@@ -88,6 +88,11 @@ public interface PlannedChange {
         return false;
     }
 
+    /// Returns whether the table is the plan's main content, so that its effects do not fold it.
+    default boolean leadsWithTable() {
+        return false;
+    }
+
     /// Returns whether the plan works on the hosts and not through the API. No lifecycle event
     /// tells of it, so the runner also reports its success to the history.
     default boolean changesHosts() {

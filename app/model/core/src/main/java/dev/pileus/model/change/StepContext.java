@@ -41,6 +41,11 @@ public record StepContext(
         return new StepContext(api, () -> false, _ -> {}, readBack);
     }
 
+    /// Returns this context for work that a further condition cancels.
+    public StepContext stoppedAlsoBy(BooleanSupplier condition) {
+        return new StepContext(api, () -> isStopped() || condition.getAsBoolean(), share, readBack);
+    }
+
     /// Returns this context for requests to another cluster; the read-back keeps its own server.
     public StepContext withServer(ServerApi other) {
         return new StepContext(other, stopped, share, readBack);

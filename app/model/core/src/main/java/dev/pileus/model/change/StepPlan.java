@@ -85,6 +85,11 @@ public interface StepPlan extends PlannedChange {
         return "plan.effect";
     }
 
+    /// Returns the message key for the header of the last column.
+    default String whyHead() {
+        return "plan.why";
+    }
+
     /// Returns the rows of the plan dialog's table; by default, one per step.
     default List<PlanSheet.Row> rows(Messages messages) {
         return steps().stream().map(step -> step.row(messages)).toList();
@@ -182,7 +187,7 @@ public interface StepPlan extends PlannedChange {
                         messages.text("plan.action"),
                         head("plan.goesTo", rows, PlanSheet.Row::place, messages),
                         head(effectHead(), rows, PlanSheet.Row::meanwhile, messages),
-                        head("plan.why", rows, PlanSheet.Row::why, messages)),
+                        head(whyHead(), rows, PlanSheet.Row::why, messages)),
                 rows,
                 "",
                 "",

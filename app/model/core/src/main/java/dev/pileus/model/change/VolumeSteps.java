@@ -56,7 +56,7 @@ public final class VolumeSteps {
         var server = context.server();
         var original = new Stored(pool, volume);
         var copy = new Stored(pool, volume.on(target));
-        if (original.hasBackups(server)) {
+        if (hasBackups(server, pool, volume)) {
             throw new FailedException(Phrase.of("members.move.refused.BACKUPS", volume.name()));
         }
         copy(context, pool, volume, pool, copy.volume(), limit);
@@ -75,6 +75,16 @@ public final class VolumeSteps {
             throw new FailedException(
                     Phrase.of("plan.twice", volume.name(), target), ErrorTexts.of(failure));
         }
+    }
+
+    /// Returns whether the server stores backups of a volume. One that stores none lacks the list.
+    public static boolean hasBackups(ServerApi server, String pool, StorageVolume volume) {
+        var source = ExportSource.volume(volume.project(), pool, volume.location(), volume.name());
+        var calls = server.collections().at(volume.location());
+        return !Reads.ifFound(
+                        () -> calls.list(source.path("backups"), volume.project(), JsonNode.class))
+                .orElse(List.of())
+                .isEmpty();
     }
 
     private static boolean isTakenBack(
@@ -108,17 +118,6 @@ public final class VolumeSteps {
             return server.volumes().list(volume.project(), pool).stream()
                     .filter(listed -> listed.name().equals(volume.name()))
                     .anyMatch(listed -> listed.location().equals(volume.location()));
-        }
-
-        /// A server that stores no backups lacks the list.
-        boolean hasBackups(ServerApi server) {
-            var source =
-                    ExportSource.volume(volume.project(), pool, volume.location(), volume.name());
-            var calls = server.collections().at(volume.location());
-            return !Reads.ifFound(() ->
-                            calls.list(source.path("backups"), volume.project(), JsonNode.class))
-                    .orElse(List.of())
-                    .isEmpty();
         }
 
         Set<String> snapshots(ServerApi server) {

@@ -2,6 +2,7 @@ package dev.pileus.model.forecast;
 
 import dev.pileus.api.Product;
 import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.ties.AttachedVolume;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -90,6 +91,27 @@ public record StockCommands(Product product, String remote) {
     /// Returns `incus move REMOTE:NAME --target MEMBER`.
     public String move(InstanceKey instance, String member) {
         return of("move", instance.name(), instance.project(), "--target", member);
+    }
+
+    /// Returns the command that copies a local volume to another member.
+    public String copyVolume(AttachedVolume volume, String from, String to) {
+        return command("storage volume copy")
+                .arguments(named(volume.title()), named(volume.title()))
+                .flag("--target", from)
+                .flag("--destination-target", to)
+                .project(volume.project())
+                .line();
+    }
+
+    /// Returns the command that deletes a local volume on one member.
+    public String deleteVolume(AttachedVolume volume, String member) {
+        return of(
+                "storage volume delete",
+                volume.pool(),
+                volume.project(),
+                volume.name(),
+                "--target",
+                member);
     }
 
     /// Returns `incus storage volume move REMOTE:POOL/NAME REMOTE:POOL/NAME --target FROM

@@ -250,6 +250,13 @@ public final class Scene {
         return this;
     }
 
+    /// Adds a profile that attaches a volume, which therefore cannot move with its instances.
+    public Scene volumeInProfile(String pool, String volume) {
+        var disk = Map.of("type", "disk", "pool", pool, "source", volume, "path", "/shared");
+        return profile(
+                new Profile("shared", "", Map.of(), Map.of("shared", disk), List.of(), "default"));
+    }
+
     public Scene pool(String name, String driver) {
         return pool(name, driver, Map.of());
     }

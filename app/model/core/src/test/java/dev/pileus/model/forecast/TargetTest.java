@@ -14,6 +14,7 @@ import dev.pileus.model.forecast.Destination.OneOf;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.InstanceForecast;
 import dev.pileus.model.forecast.maintenance.Obstacle;
+import dev.pileus.model.forecast.placement.ScriptletSetup;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -270,7 +271,9 @@ class TargetTest {
         return plan(scene).instances().stream().map(InstanceForecast::destination).toList();
     }
 
+    /// Returns what the server does with the instances that the console leaves to it.
     private static EvacuationForecast plan(Scene scene) {
-        return EvacuationForecast.of(scene.image(), "m1", EvacuationMode.AUTOMATIC);
+        var image = scene.image();
+        return EvacuationForecast.under(image, "m1", ScriptletSetup.saved(image));
     }
 }

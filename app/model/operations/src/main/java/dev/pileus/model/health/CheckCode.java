@@ -37,7 +37,8 @@ public enum CheckCode {
     OTHER_SERVICES,
     BACKUPS,
     LEFT_PAUSED,
-    APART;
+    APART,
+    UNFINISHED_MOVE;
 
     /// Returns what the check looks for, such as "Offline members".
     public Phrase title() {

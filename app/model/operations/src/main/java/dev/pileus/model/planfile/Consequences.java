@@ -20,6 +20,7 @@ import dev.pileus.model.forecast.status.InstanceTexts;
 import dev.pileus.model.forecast.status.QuorumTexts;
 import dev.pileus.model.instances.InstanceRequest;
 import dev.pileus.model.instances.PowerChange;
+import dev.pileus.model.instances.mover.MoveTexts;
 import dev.pileus.model.planfile.SavedPlan.Consequence;
 import dev.pileus.model.resources.edits.ConfigChange;
 import dev.pileus.model.text.Messages;
@@ -83,7 +84,7 @@ final class Consequences {
         for (int index = 0; index < symbols.rows().size(); index++) {
             all.add(
                     new Consequence(
-                            "step: " + row(symbols.rows().get(index)),
+                            "step: " + withoutMethod(row(symbols.rows().get(index))),
                             row(texts.rows().get(index))));
         }
         symbols.verdicts()
@@ -146,12 +147,13 @@ final class Consequences {
 
     /// Omits that replicas were not asked: `pileus plan` cannot ask them, and `pileus apply` does.
     /// Omits the shutdown limits, which earlier releases did not save and each stop reads anew.
-    /// Omits the advice on namesakes in a restore or a transfer, which they did not save either.
+    /// Omits the notes on moves, which warn of nothing. Omits the advice on namesakes in a restore
+    /// or a transfer, which they did not save either.
     private static Stream<Remark> warnings(PlannedChange plan, PlanSheet sheet) {
         return Stream.of(sheet.remarks(), plan.obstacles(), plan.cautions())
                 .flatMap(List::stream)
                 .filter(one -> !ReplicaStops.isUnasked(one))
-                .filter(remark -> !ShutdownLimit.isNamedBy(remark))
+                .filter(remark -> !ShutdownLimit.isNamedBy(remark) && !MoveTexts.isNote(remark))
                 .filter(remark -> !RestoreNamesakes.isAdvice(remark));
     }
 
@@ -167,6 +169,12 @@ final class Consequences {
         return Stream.of(row.subject(), row.action(), withoutGuess(row.place()), row.meanwhile())
                 .filter(cell -> !cell.isEmpty())
                 .collect(Collectors.joining(" · "));
+    }
+
+    /// Counts every restart for a move as the same, since its method is final only when it begins.
+    private static String withoutMethod(String row) {
+        return row.replace("move.down.copy", "plan.meanwhile.restarts")
+                .replace("members.move.manner.briefly", "members.move.manner.restarts");
     }
 
     /// Removes the placement scriptlet's probable target member from a plan row before the saved

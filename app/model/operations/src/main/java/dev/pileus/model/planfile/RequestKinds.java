@@ -19,6 +19,7 @@ import dev.pileus.model.instances.copies.CopyRequest;
 import dev.pileus.model.instances.forms.FieldEdit;
 import dev.pileus.model.instances.forms.TagRequest;
 import dev.pileus.model.instances.iso.IsoRequest;
+import dev.pileus.model.instances.mover.FinishMoveRequest;
 import dev.pileus.model.instances.schedules.ScheduleRequest;
 import dev.pileus.model.join.MembershipRequest;
 import dev.pileus.model.join.token.FormationRequest;
@@ -51,6 +52,7 @@ public final class RequestKinds {
                     AccessRequest.class,
                     ImportRequest.class,
                     InstanceRequest.class,
+                    FinishMoveRequest.class,
                     ApartRequest.class,
                     CopyRequest.class,
                     IsoRequest.class,

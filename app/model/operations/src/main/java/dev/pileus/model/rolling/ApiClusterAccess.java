@@ -15,6 +15,7 @@ import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlannedChange.Progress;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.power.InstanceCommand;
 import dev.pileus.model.change.power.ReadinessCheck;
 import dev.pileus.model.change.readback.Poller;
@@ -36,6 +37,7 @@ import dev.pileus.model.health.checks.HealthChecks;
 import dev.pileus.model.health.survey.CephSurvey;
 import dev.pileus.model.hosts.SavedHosts;
 import dev.pileus.model.hosts.services.HostStatements;
+import dev.pileus.model.instances.mover.Settlement;
 import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.members.maintenance.DisplacedInstances;
 import dev.pileus.model.members.maintenance.LeaderHeartbeat;
@@ -325,6 +327,12 @@ final class ApiClusterAccess implements ClusterAccess {
     public void startAgain(List<InstanceKey> instances, boolean production) {
         authorize(production);
         DisplacedInstances.startAgain(api, instances);
+    }
+
+    @Override
+    public void finishMoves(String member, boolean production) {
+        authorize(production);
+        Settlement.ofAbandoned(StepContext.detached(api), member);
     }
 
     private static Consent consent(Consent given, boolean production) {

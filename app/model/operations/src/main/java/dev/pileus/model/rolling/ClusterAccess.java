@@ -97,6 +97,9 @@ interface ClusterAccess {
     Future<InstanceCommand.Result> awaitReady(
             InstanceKey instance, ReadinessCheck check, boolean production);
 
+    /// Ends the abandoned moves from or to a member. Reports no failure.
+    void finishMoves(String member, boolean production);
+
     /// Starts those of the instances that are stopped. Reports no failure of a start.
     void startAgain(List<InstanceKey> instances, boolean production);
 

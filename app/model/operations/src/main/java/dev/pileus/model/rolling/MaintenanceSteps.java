@@ -8,6 +8,7 @@ import dev.pileus.model.change.Outcome;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
+import dev.pileus.model.forecast.move.MoveMark;
 import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.members.maintenance.DisplacedInstances;
 import dev.pileus.model.rolling.plan.CapacityRules;
@@ -162,10 +163,10 @@ final class MaintenanceSteps implements AutoCloseable {
         if (!context.passes(gates, List.of(name), Step.RESTORE)) {
             return false;
         }
-        if (!survey.status(name).inMaintenance()) {
+        var plan = CapacityRules.restoreForecast(survey.image(), name);
+        if (!survey.status(name).inMaintenance() && plan.moves().isEmpty()) {
             return end(Step.RESTORE, member, StepState.Status.DONE, Phrase.verbatim(""));
         }
-        var plan = CapacityRules.restoreForecast(survey.image(), name);
         if (!replicas.passes(gates, Step.RESTORE, plan, List.of())) {
             return false;
         }
@@ -232,13 +233,23 @@ final class MaintenanceSteps implements AutoCloseable {
         if (failure.isPresent() && !LoginTexts.isIn(failure.get())) {
             return end(step, member, StepState.Status.FAILED, failure.get());
         }
-        var goal = step == Step.EVACUATE ? MemberStatus.EVACUATED : MemberStatus.ONLINE;
-        if (survey.status(name) == goal) {
+        var unfinished =
+                MoveMark.all(survey.image().instances()).stream()
+                        .filter(mark -> mark.concerns(name))
+                        .findFirst();
+        if (unfinished.isPresent()) {
+            context.cluster().finishMoves(name, context.production());
+            var mark = unfinished.get();
+            var text =
+                    Phrase.of("move.health.left", mark.instance().title(), mark.from(), mark.to());
+            return await(step, name, Gate.open(Gate.Kind.MEMBER, text), context.limits().command());
+        }
+        if (isReached(step, name, survey)) {
             return results.passesUnseen(step, member, survey)
                     && complete(step, member, () -> survey, Phrase.verbatim(""));
         }
         if (step == Step.EVACUATE) {
-            // The console may have ended between the stop and the start of a replica's move.
+            // The console of 0.6.0 may have ended between the stop and the start of a replica.
             startAgain(
                     survey,
                     one ->
@@ -247,6 +258,14 @@ final class MaintenanceSteps implements AutoCloseable {
         }
         // Retries the step, with its preconditions: it was never sent, or failed unobserved.
         return context.advance(draft -> draft.step(name, step, StepState::again));
+    }
+
+    /// A restored member is online before its instances are back.
+    private static boolean isReached(Step step, String name, RunSurvey survey) {
+        return step == Step.EVACUATE
+                ? survey.status(name) == MemberStatus.EVACUATED
+                : survey.status(name) == MemberStatus.ONLINE
+                        && CapacityRules.restoreForecast(survey.image(), name).moves().isEmpty();
     }
 
     /// Recognizes LXD's refusal to restore a member whose pools or networks are not up. Only its
@@ -291,7 +310,8 @@ final class MaintenanceSteps implements AutoCloseable {
         return true;
     }
 
-    /// Stops waiting for the evacuation or restore, which continues on the server.
+    /// Stops waiting for the evacuation or restore. The server's operation continues, and the
+    /// console's own moves are cancelled.
     @Override
     public void close() {
         forgetOperation();

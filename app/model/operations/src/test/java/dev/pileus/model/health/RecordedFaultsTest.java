@@ -41,7 +41,8 @@ class RecordedFaultsTest {
                         CheckCode.OTHER_SERVICES,
                         CheckCode.BACKUPS,
                         CheckCode.LEFT_PAUSED,
-                        CheckCode.APART);
+                        CheckCode.APART,
+                        CheckCode.UNFINISHED_MOVE);
     }
 
     @Test

@@ -8,8 +8,11 @@ import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.Sources;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.connections.ConnectionBook;
+import dev.pileus.model.forecast.Guest;
+import dev.pileus.model.forecast.move.MoveMark;
 import dev.pileus.model.instances.apart.ApartRequest;
 import dev.pileus.model.instances.forms.TagRequest;
+import dev.pileus.model.instances.mover.FinishMoveRequest;
 import dev.pileus.model.join.JoinScene;
 import dev.pileus.model.join.MembershipRequest;
 import dev.pileus.model.repair.certificates.ClusterCertificateRequest;
@@ -20,9 +23,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -57,9 +62,9 @@ final class RequestSamples {
             OUTAGE access-revoke-client config-of-instance
             OUTAGE instance-change-power-freeze instance-change-power-stop member-evacuate-stop
             OUTAGE certificate config-of-profile
-            CHANGE balance copy-to-pool
+            CHANGE copy-to-pool
             INTERRUPTION copy-to-project instance-change-power-restart
-            INTERRUPTION instance-move join member-evacuate member-restore transfer
+            INTERRUPTION balance instance-move join member-evacuate member-restore transfer
             NONE access-issue-token access-restrict-client access-revoke-trust-token apart
             NONE archive-export archive-import-instance archive-import-volume backup backup-proof
             NONE cluster-form cluster-revoke-token config-of-image config-of-member
@@ -67,7 +72,7 @@ final class RequestSamples {
             NONE copy-from-snapshot copy-publish definition-create-profile
             NONE definition-create-project definition-define-network definition-define-pool
             NONE definition-delete-network definition-delete-profile definition-delete-project
-            NONE field-edit group-create group-delete group-edit image-add-alias image-copy
+            NONE finish-move field-edit group-create group-delete group-edit image-add-alias image-copy
             NONE image-download image-remove-alias image-upload instance-change-power-start
             NONE instance-change-power-unfreeze instance-create instance-rename instance-snapshot
             NONE iso-eject iso-upload member-add-to-group member-edit member-set-domain
@@ -106,6 +111,7 @@ final class RequestSamples {
         all.add(certificateFiles(folder));
         all.addAll(joins(folder));
         all.add(balance());
+        all.add(finishMove());
         all.add(apart());
         all.add(tags());
         all.addAll(DataSamples.transfers(folder));
@@ -153,6 +159,32 @@ final class RequestSamples {
         var image = SamplePlans.image(SamplePlans.scene().running("m1", "replica"));
         var request = new ApartRequest(List.of(new InstanceKey("default", "replica")), "db");
         return new Sample("apart", request, PlanFacts.of(image, ""), Set.of(), true);
+    }
+
+    private static Sample finishMove() {
+        var key = new InstanceKey("default", "left");
+        var mark =
+                new MoveMark(
+                        "1",
+                        key,
+                        "m1",
+                        "m2",
+                        List.of(key),
+                        List.of(),
+                        true,
+                        Instant.EPOCH,
+                        Map.of(),
+                        Map.of(),
+                        "admin@desk",
+                        1,
+                        Instant.EPOCH,
+                        Instant.EPOCH);
+        var image =
+                SamplePlans.image(
+                        SamplePlans.scene()
+                                .add(Guest.stopped("left").with(MoveMark.KEY, mark.text())));
+        return new Sample(
+                "finish-move", new FinishMoveRequest(key), PlanFacts.of(image, ""), Set.of(), true);
     }
 
     private static Sample balance() {

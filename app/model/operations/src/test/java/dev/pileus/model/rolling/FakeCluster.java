@@ -231,6 +231,11 @@ final class FakeCluster implements ClusterAccess, HostJobs, InstantSource {
     }
 
     @Override
+    public synchronized void finishMoves(String member, boolean production) {
+        actions.add("FINISH MOVES " + member);
+    }
+
+    @Override
     public synchronized Future<InstanceCommand.Result> awaitReady(
             InstanceKey instance, ReadinessCheck check, boolean production) {
         actions.add("READY " + instance.name());

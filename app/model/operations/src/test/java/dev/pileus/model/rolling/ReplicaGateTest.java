@@ -81,11 +81,12 @@ class ReplicaGateTest {
     }
 
     @Test
-    void twoReplicasOfOneMemberLeaveWithoutAQuestionButDoNotReturnSo() {
+    void twoReplicasOfOneMemberLeaveAndReturnWithoutAQuestion() {
         var console = start(scene -> scene.add(ofM4("db1", "m5")).add(ofM4("db2", "m2")));
 
-        assertThat(console.paused().step()).isEqualTo(Step.RESTORE);
-        assertThat(console.reason()).contains(LAST, "db1, db2");
+        console.until(_ -> !cluster.done(Step.RESTORE).isEmpty());
+
+        assertThat(cluster.done(Step.RESTORE)).containsExactly("m4");
     }
 
     @Test

@@ -26,6 +26,7 @@ class RollingStartsTest {
     @Test
     void aStartThatWillFailIsAnObstacle() {
         scene.pool("p", "dir")
+                .volumeInProfile("p", "v")
                 .add(
                         Guest.running("db")
                                 .with("cluster.evacuate", "migrate")
@@ -48,12 +49,14 @@ class RollingStartsTest {
     }
 
     @Test
-    void aFullTargetIsACautionAlthoughAnotherMemberHasRoom() {
+    void aFullTargetIsACautionOnlyIfNoOtherMemberHasRoom() {
         scene.add(Guest.running("db").vm().with("limits.memory", "32GiB"))
                 .uses("m1", 40, 0)
                 .uses("m2", 126, 0)
                 .uses("m3", 1, 0);
+        assertThat(FakeConsole.texts(plan().cautions())).doesNotContain("db may not run");
 
+        scene.uses("m3", 126, 0);
         assertThat(plan().obstacles()).isEmpty();
         assertThat(FakeConsole.texts(plan().cautions()))
                 .contains("db may not run on m2", "free memory");
@@ -111,8 +114,7 @@ class RollingStartsTest {
 
     @Test
     void namesTheContainersThatMoveByRsyncWithoutAWarningThatPauses() {
-        scene.pool("plain", "dir")
-                .add(Guest.running("web").device("root", "type=disk", "path=/", "pool=plain"));
+        scene.pool("plain", "dir").network("ovn", "ovn").add(unarchivable());
 
         var plan = plan();
 
@@ -128,7 +130,8 @@ class RollingStartsTest {
     @Test
     void theReviewNamesEachEffectOnceAndTheWorstFirst() {
         scene.pool("plain", "dir")
-                .add(Guest.running("web").device("root", "type=disk", "path=/", "pool=plain"))
+                .network("ovn", "ovn")
+                .add(unarchivable())
                 .add(Guest.running("db").with("cluster.evacuate", "stop"))
                 .add(Guest.running("job").passing());
         var english = new Messages(Language.ENGLISH, Clock.systemUTC());
@@ -161,5 +164,12 @@ class RollingStartsTest {
     private RollingPlan plan() {
         return RollingPlan.of(
                 FakeConsole.request(RollingRequest.Job.REBOOT, List.of("m1")), scene.image());
+    }
+
+    private static Guest unarchivable() {
+        return Guest.running("web")
+                .with("cluster.evacuate", "migrate")
+                .device("root", "type=disk", "path=/", "pool=plain")
+                .device("eth0", "type=nic", "network=ovn");
     }
 }

@@ -1,24 +1,29 @@
 package dev.pileus.model.instances.move;
 
 import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
-import dev.pileus.model.cluster.state.ShutdownLimit;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.forecast.maintenance.ReplicaStops;
+import dev.pileus.model.forecast.move.PlannedMove;
 import dev.pileus.model.forecast.start.Hazard;
 import dev.pileus.model.forecast.start.StartRisk;
 import dev.pileus.model.forecast.status.InstanceTexts;
 import dev.pileus.model.instances.apart.ApartBreaks;
+import dev.pileus.model.instances.mover.MoveTexts;
+import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -83,14 +88,14 @@ public record InstanceMove(
     /// The move of one instance from its current member to the target.
     ///
     /// @param disk the instance's disk usage in bytes; 0 if the server does not report it
-    /// @param shutdown applies if the instance restarts
+    /// @param planned the move that it is part of; empty for a rescue
     record Move(
             InstanceKey instance,
             String from,
             String target,
             Manner manner,
             long disk,
-            ShutdownLimit shutdown,
+            Optional<PlannedMove> planned,
             MoveRisks warned) {
         /// The assumed transfer rate, that of a 1 Gbit/s network.
         private static final long BYTES_PER_SECOND = 100_000_000;
@@ -98,12 +103,16 @@ public record InstanceMove(
         private static final Duration RESTART = Duration.ofSeconds(10);
 
         Move with(MoveRisks risks) {
-            return new Move(instance, from, target, manner, disk, shutdown, risks);
+            return new Move(instance, from, target, manner, disk, planned, risks);
         }
 
         /// Describes the downtime, with an estimated duration if the instance restarts and its disk
         /// usage is known.
         Phrase pause() {
+            if (manner == Manner.RESTARTS
+                    && planned.filter(PlannedMove::copiesWhileStopped).isEmpty()) {
+                return Phrase.of("members.move.manner.briefly");
+            }
             return manner == Manner.RESTARTS && disk > 0
                     ? Phrase.of(
                             "members.move.pause",
@@ -174,12 +183,7 @@ public record InstanceMove(
             List<InstanceKey> instances,
             String target,
             StockCommands commands) {
-        var moves =
-                instances.stream()
-                        .flatMap(key -> image.instance(key).stream())
-                        .filter(instance -> !instance.location().equals(target))
-                        .map(instance -> MoveManners.choose(image, instance, target))
-                        .toList();
+        var moves = new MoveManners(image).to(target, instances);
         return of(image, moves, List.of(target), commands, List.of());
     }
 
@@ -207,8 +211,7 @@ public record InstanceMove(
     /// Plans the undo, which returns each instance to its source member.
     private static InstanceMove back(
             ClusterImage image, List<Move> undone, StockCommands commands) {
-        var moves =
-                undone.stream().flatMap(move -> MoveManners.back(image, move).stream()).toList();
+        var moves = new MoveManners(image).back(undone);
         var targets =
                 moves.isEmpty()
                         ? undone.stream().map(Move::from)
@@ -331,26 +334,71 @@ public record InstanceMove(
 
     @Override
     public List<Step> steps() {
+        return groups().stream().map(this::step).toList();
+    }
+
+    /// Returns the moves by step: instances that share a local volume move in one.
+    private Collection<List<Move>> groups() {
         return moves.stream()
-                .map(move ->
-                        new Step(
-                                move.instance().title(),
-                                Phrase.of("members.move.step", move.from(), move.target()),
-                                move.pause(),
-                                command(move),
-                                new InstanceMoveTask(move, cautions)))
-                .toList();
+                .collect(
+                        Collectors.groupingBy(
+                                move ->
+                                        move.planned()
+                                                .map(PlannedMove::instances)
+                                                .orElse(List.of(move.instance())),
+                                LinkedHashMap::new,
+                                Collectors.toList()))
+                .values();
+    }
+
+    private Step step(List<Move> group) {
+        var first = group.getFirst();
+        return new Step(
+                group.stream()
+                        .map(move -> move.instance().title())
+                        .collect(Collectors.joining(", ")),
+                Phrase.of("members.move.step", first.from(), first.target()),
+                group.stream()
+                        .filter(move -> move.manner() == Manner.RESTARTS)
+                        .findFirst()
+                        .orElse(first)
+                        .pause(),
+                command(first),
+                new InstanceMoveTask(group, cautions));
+    }
+
+    @Override
+    public List<PlanSheet.Row> rows(Messages messages) {
+        var rows = new ArrayList<PlanSheet.Row>();
+        for (var group : groups()) {
+            var row = step(group).row(messages);
+            var first = group.getFirst();
+            var how =
+                    first.planned()
+                            .map(move -> messages.text(MoveTexts.how(move, first.instance())));
+            rows.add(
+                    new PlanSheet.Row(
+                            row.key(),
+                            row.subject(),
+                            row.action(),
+                            "",
+                            row.meanwhile(),
+                            how.orElse(""),
+                            row.tone()));
+        }
+        return rows;
+    }
+
+    @Override
+    public String whyHead() {
+        return "move.how";
     }
 
     private String command(Move move) {
         var carry = commands.move(move.instance(), move.target());
-        var name = move.instance().name();
-        var project = move.instance().project();
-        var start = commands.of("start", name, project);
-        return switch (move.manner()) {
-            case RESTARTS -> String.join("\n", commands.of("stop", name, project), carry, start);
-            case RESCUED_AND_STARTED -> carry + "\n" + start;
-            case STOPPED, LIVE, RESCUED -> carry;
-        };
+        var start = commands.of("start", move.instance().name(), move.instance().project());
+        return move.planned()
+                .map(planned -> String.join("\n", planned.commands(commands)))
+                .orElse(move.manner() == Manner.RESCUED_AND_STARTED ? carry + "\n" + start : carry);
     }
 }

@@ -1,13 +1,18 @@
 package dev.pileus.model.instances.move;
 
+import dev.pileus.client.ClientException;
 import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.Effect;
+import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.change.OperationWatch;
 import dev.pileus.model.change.StepContext;
+import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.Task;
 import dev.pileus.model.change.expected.ExpectedInstance;
 import dev.pileus.model.change.expected.InstanceGoal;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
+import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.state.ShutdownLimit;
 import dev.pileus.model.cluster.state.ShutdownLimit.Stopping;
@@ -15,6 +20,9 @@ import dev.pileus.model.definitions.RsyncLosses;
 import dev.pileus.model.forecast.start.StartRisk;
 import dev.pileus.model.instances.move.InstanceMove.Manner;
 import dev.pileus.model.instances.move.InstanceMove.Move;
+import dev.pileus.model.instances.mover.InstanceWork;
+import dev.pileus.model.instances.mover.MoveTexts;
+import dev.pileus.model.instances.mover.Mover;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.ArrayList;
@@ -22,17 +30,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Moves one instance, through a [Relocation].
+/// Moves one instance, or several that share a local volume.
 ///
 /// @param cautions those of the plan, whose announced losses are no differences
-record InstanceMoveTask(Move move, List<Remark> cautions)
+record InstanceMoveTask(List<Move> moves, List<Remark> cautions)
         implements Task, Expecting, Stopping, MoveRisks.Source {
 
     @Override
     public List<Effect> effects(ClusterImage image) {
+        return moves.stream().flatMap(move -> effects(move, image).stream()).toList();
+    }
+
+    private List<Effect> effects(Move move, ClusterImage image) {
         var key = move.instance();
         var effects = new ArrayList<Effect>();
-        var converter = new RiskEffects(Effect.Kind.DOWN, Set.of());
+        var converter = new RiskEffects(Effect.Kind.DOWN, Set.of(), _ -> !move.manner().isRescue());
         var risks =
                 move.warned().risks().stream()
                         .filter(risk -> risk.instances().contains(key))
@@ -42,7 +54,7 @@ record InstanceMoveTask(Move move, List<Remark> cautions)
         risks.stream()
                 .filter(risk -> risk.instances().getFirst().equals(key))
                 .forEach(risk -> effects.addAll(converter.of(risk)));
-        RsyncLosses.betweenMembers(image, key).ifPresent(effects::add);
+        move.planned().flatMap(planned -> RsyncLosses.of(planned, key)).ifPresent(effects::add);
         if (move.manner().isRescue()) {
             effects.add(
                     Effect.of(Effect.Kind.DATA_LOST, Affected.of(key), "plan.effect.corrupted")
@@ -53,7 +65,10 @@ record InstanceMoveTask(Move move, List<Remark> cautions)
                 effects.add(Effect.stopped(Affected.of(key)).because(move.pause()));
             }
         } else if (move.manner() == Manner.RESTARTS
-                && risks.stream().noneMatch(StartRisk::isCertain)) {
+                && effects.stream()
+                        .noneMatch(effect ->
+                                effect.kind() == Effect.Kind.DOWN
+                                        && effect.subject().equals(Affected.of(key)))) {
             effects.add(Effect.restarts(Affected.of(key)));
         }
         return effects;
@@ -61,16 +76,22 @@ record InstanceMoveTask(Move move, List<Remark> cautions)
 
     @Override
     public MoveRisks warned() {
-        return move.warned().among(cautions);
+        return moves.getFirst().warned().among(cautions);
     }
 
     @Override
     public Optional<ShutdownLimit> shutdown() {
-        return Optional.of(move.shutdown()).filter(_ -> move.manner() == Manner.RESTARTS);
+        return moves.getFirst()
+                .planned()
+                .flatMap(planned -> planned.shutdowns().stream().findFirst());
     }
 
     @Override
     public List<Postcondition> postconditions() {
+        return moves.stream().map(this::postcondition).toList();
+    }
+
+    private Postcondition postcondition(Move move) {
         boolean ran = move.manner() == Manner.RESTARTS || move.manner() == Manner.LIVE;
         var power = InstanceGoal.Power.of(ran || move.manner() == Manner.RESCUED_AND_STARTED);
         var goal =
@@ -80,19 +101,35 @@ record InstanceMoveTask(Move move, List<Remark> cautions)
                 StartRisk.announcing(warned.risks())
                         .or(loss ->
                                 loss.equals(ExpectedInstance.PROXIES) && warned.tied().isPresent());
-        return List.of(ExpectedInstance.moved(goal, announced));
+        return ExpectedInstance.moved(goal, announced);
     }
 
     @Override
     public void run(StepContext context) {
-        var relocation = new Relocation(move.instance(), move.target());
-        if (move.manner() == Manner.RESTARTS) {
-            relocation.moveWithRestart(context);
+        var move = moves.getFirst();
+        if (move.planned().isPresent()) {
+            var downtimes = new Mover(context, move.planned().get()).run();
+            if (!downtimes.isEmpty()) {
+                context.readBack().found(ResultFinding.holds(MoveTexts.downtimes(downtimes)));
+            }
             return;
         }
-        relocation.move(context, move.manner() == Manner.LIVE);
+        new InstanceWork(context).move(move.instance(), move.target());
         if (move.manner() == Manner.RESCUED_AND_STARTED) {
-            relocation.startOnTarget(context);
+            start(move, context.uncancellable());
+        }
+    }
+
+    private static void start(Move move, StepContext context) {
+        try {
+            new InstanceWork(context).start(move.instance());
+        } catch (ClientException | FailedException failure) {
+            var key =
+                    OperationWatch.mayHaveTakenEffect(failure)
+                            ? "members.move.startUnknown"
+                            : "members.move.notStarted";
+            var title = move.instance().title();
+            throw new FailedException(Phrase.of(key, title, move.target()), ErrorTexts.of(failure));
         }
     }
 }

@@ -5,6 +5,7 @@ import dev.pileus.api.UpgradeWait;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.forecast.move.PlannedMove;
 import dev.pileus.model.forecast.start.Hazard;
 import dev.pileus.model.forecast.start.StartRisk;
 import dev.pileus.model.instances.move.InstanceMove.Hindrance;
@@ -26,6 +27,11 @@ final class MoveHindrances {
             if (move.manner() == Manner.RESTARTS
                     && image.instance(move.instance()).filter(Instance::ephemeral).isPresent()) {
                 hindrances.add(new Hindrance(Hindrance.EPHEMERAL, move.instance().title()));
+            }
+            for (var volume : move.planned().map(PlannedMove::attached).orElse(List.of())) {
+                if (volume.holders(image.definitions()).contains(move.target())) {
+                    hindrances.add(new Hindrance("volumeTaken", volume.title()));
+                }
             }
             if (!move.manner().isRescue() && isSilent(image, move.from())) {
                 hindrances.add(new Hindrance("silent", move.from()));

@@ -16,14 +16,14 @@ final class MoveStarts {
     /// local volumes that a rescue leaves behind, which its step names.
     static List<StartRisk> risks(ClusterImage image, List<InstanceMove.Move> moves) {
         var starts = StartForecast.ofMoves(image);
+        moves.stream().flatMap(move -> move.planned().stream()).distinct().forEach(starts::add);
         for (var move : moves) {
             var mode =
-                    switch (move.manner()) {
-                        case STOPPED, RESCUED -> ArrivalMode.STOPPED;
-                        case RESTARTS, RESCUED_AND_STARTED -> ArrivalMode.STARTED;
-                        case LIVE -> ArrivalMode.LIVE;
-                    };
+                    move.manner() == InstanceMove.Manner.RESCUED
+                            ? ArrivalMode.STOPPED
+                            : ArrivalMode.STARTED;
             image.instance(move.instance())
+                    .filter(_ -> move.manner().isRescue())
                     .ifPresent(one -> starts.add(one, List.of(move.target()), mode));
         }
         var rescued =

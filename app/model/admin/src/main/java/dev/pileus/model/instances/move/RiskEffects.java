@@ -11,14 +11,20 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Turns the risks of moves into effects. A risk without an effect keeps its caution as a line.
 ///
 /// @param outage the kind of what stays down while the instances are away
 /// @param stopped the instances that the plan does not start again
-public record RiskEffects(Kind outage, Set<InstanceKey> stopped) {
+/// @param takenBack tells the instances that return to their member if they do not start
+public record RiskEffects(Kind outage, Set<InstanceKey> stopped, Predicate<InstanceKey> takenBack) {
     private static final int MOST_NAMED = 6;
+
+    public RiskEffects(Kind outage, Set<InstanceKey> stopped) {
+        this(outage, stopped, _ -> false);
+    }
 
     public List<Effect> of(StartRisk risk) {
         var likelihood = risk.cause().likelihood();
@@ -29,6 +35,9 @@ public record RiskEffects(Kind outage, Set<InstanceKey> stopped) {
                 switch (risk.cause().stage()) {
                     case START ->
                             likelihood == StartRisk.Likelihood.UNREAD
+                                            || (risk.hazard() != Hazard.SETTING
+                                                    && risk.instances().stream()
+                                                            .allMatch(takenBack))
                                     ? Stream.empty()
                                     : ofInstances(risk, Kind.DOWN, "effect.stopped");
                     case SERVICE -> ofService(risk);

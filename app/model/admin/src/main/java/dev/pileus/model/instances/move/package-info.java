@@ -1,6 +1,5 @@
-/// Moves instances to another member of their cluster, live where possible, and finds what prevents
-/// or endangers a move. Start with the plan [InstanceMove], and then read [Relocation], which sends
-/// the requests for one instance.
+/// Plans the move of instances to another member of their cluster, and finds what prevents or
+/// endangers it. Start with the plan [InstanceMove]; the package `instances.mover` runs it.
 @NullMarked
 package dev.pileus.model.instances.move;
 

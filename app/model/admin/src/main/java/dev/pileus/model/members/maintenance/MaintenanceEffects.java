@@ -21,6 +21,7 @@ import dev.pileus.model.forecast.placement.InstancePrediction;
 import dev.pileus.model.forecast.start.ArrivalMode;
 import dev.pileus.model.forecast.start.Hazard;
 import dev.pileus.model.forecast.start.StartForecast;
+import dev.pileus.model.forecast.start.StartRisk;
 import dev.pileus.model.forecast.status.CautionTexts;
 import dev.pileus.model.forecast.status.QuorumTexts;
 import dev.pileus.model.instances.InstanceRequest;
@@ -76,7 +77,7 @@ public final class MaintenanceEffects {
     private void addEvacuation(EvacuationForecast evacuation, Kind outage) {
         var stops = grounds(Caution.Stops.class);
         for (var instance : evacuation.instances()) {
-            RsyncLosses.of(image, instance).ifPresent(effects::add);
+            RsyncLosses.of(image, evacuation, instance).ifPresent(effects::add);
             if (instance.meanwhile() == UserImpact.STOPPED_UNTIL_RESTORE) {
                 var effect = Effect.of(outage, Affected.of(instance.key()), "effect.stopped");
                 effects.add(effect.because(whyStopped(instance)).withGrounds(stops));
@@ -95,7 +96,7 @@ public final class MaintenanceEffects {
 
     private void addRestore(RestoreForecast restore) {
         for (var instance : restore.returning()) {
-            RsyncLosses.betweenMembers(image, instance.key()).ifPresent(effects::add);
+            RsyncLosses.of(image, restore, instance.key()).ifPresent(effects::add);
             addImpact(instance.key(), instance.meanwhile(), instance.running());
         }
         for (var caution : restore.cautions()) {
@@ -124,16 +125,33 @@ public final class MaintenanceEffects {
             }
             case NOT_PREDICTABLE -> {
                 if (running) {
-                    effects.add(stopped(key, "mayFail").certainIf(false));
+                    effects.add(
+                            forecast.move(key).isPresent()
+                                    ? Effect.restarts(Affected.of(key))
+                                    : stopped(key, "mayFail").certainIf(false));
                 }
             }
-            case STAYS_UP, WAS_STOPPED, STARTS_THERE, LEFT_RUNNING, STOPPED_UNTIL_RESTORE -> {}
+            case LEFT_RUNNING -> {
+                if (isTakenBack(key)) {
+                    effects.add(Effect.restarts(Affected.of(key)));
+                }
+            }
+            case STAYS_UP, WAS_STOPPED, STARTS_THERE, STOPPED_UNTIL_RESTORE -> {}
         }
+    }
+
+    /// Returns whether an instance is moved, does not start, and returns.
+    private boolean isTakenBack(InstanceKey key) {
+        return forecast.move(key).isPresent()
+                && forecast.failures().stream()
+                        .anyMatch(risk ->
+                                risk.cause().stage() == StartRisk.Stage.START
+                                        && risk.instances().contains(key));
     }
 
     /// Adds the effects of the risks, which replace those that say the same with a general reason.
     private void addRisks(Kind outage) {
-        var converter = new RiskEffects(outage, stopped);
+        var converter = new RiskEffects(outage, stopped, key -> forecast.move(key).isPresent());
         var failures =
                 forecast.failures().stream().flatMap(risk -> converter.of(risk).stream()).toList();
         var explained = failures.stream().map(MaintenanceEffects::gist).collect(Collectors.toSet());

@@ -6,6 +6,8 @@ import dev.pileus.model.change.expected.InstanceGoal;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
+import dev.pileus.model.forecast.move.MoveMark;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,6 +34,9 @@ public record MaintenanceProgress(SequencedMap<InstanceKey, Stage> stages) {
     /// Matches the target of a migration. A restore names the source instead.
     private static final Pattern TARGET = Pattern.compile("\" to \"([^\"]+)\"");
 
+    /// Matches the amount in a text such as `web: 1.20GB (98.00MB/s)`.
+    private static final Pattern BYTES = Pattern.compile(": ([\\d.]+)([kMGT]?B) \\(");
+
     public MaintenanceProgress {
         stages = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(stages));
     }
@@ -51,14 +56,52 @@ public record MaintenanceProgress(SequencedMap<InstanceKey, Stage> stages) {
     }
 
     /// An instance on its way from one member to another.
-    public record Transit(InstanceKey instance, String from, String to) {}
+    ///
+    /// @param copied how much of it has been copied, such as `62 %` or `1.2GB`; may be empty
+    public record Transit(InstanceKey instance, String from, String to, String copied) {
+        public Transit(InstanceKey instance, String from, String to) {
+            this(instance, from, to, "");
+        }
+    }
 
-    /// Returns the migrations that running evacuations and restores report, until they arrive.
+    /// Returns the moves that any console is running, and the migrations that the server's
+    /// evacuations and restores report, until they arrive.
     public static List<Transit> transits(ClusterImage image) {
-        return image.operations().stream()
-                .filter(operation -> !operation.isFinished())
-                .flatMap(operation -> transit(operation, image).stream())
-                .toList();
+        var running =
+                image.operations().stream().filter(operation -> !operation.isFinished()).toList();
+        var transits = new ArrayList<Transit>();
+        running.forEach(operation -> transit(operation, image).ifPresent(transits::add));
+        for (var instance : image.instances()) {
+            MoveMark.of(instance)
+                    .filter(mark -> mark.instance().equals(InstanceKey.of(instance)))
+                    .filter(mark ->
+                            instance.location().equals(mark.from())
+                                    && !mark.isAbandoned(image.takenAt()))
+                    .ifPresent(mark ->
+                            transits.add(
+                                    new Transit(
+                                            mark.instance(),
+                                            mark.from(),
+                                            mark.to(),
+                                            copied(mark, running))));
+        }
+        return transits;
+    }
+
+    /// Servers tell a share only for some copies, and otherwise the bytes so far.
+    private static String copied(MoveMark mark, List<Operation> running) {
+        for (var operation : running) {
+            if (mark.isSubjectOf(operation)) {
+                var bytes = BYTES.matcher(operation.progress());
+                if (operation.share().orElse(0) > 0) {
+                    return Math.round(100 * operation.share().orElseThrow()) + " %";
+                }
+                if (bytes.find()) {
+                    return bytes.group(1) + " " + bytes.group(2);
+                }
+            }
+        }
+        return "";
     }
 
     private static Optional<Transit> transit(Operation operation, ClusterImage image) {
@@ -98,7 +141,11 @@ public record MaintenanceProgress(SequencedMap<InstanceKey, Stage> stages) {
                     Optional.ofNullable(instances.get(goal.key()))
                             .map(one -> begun(goal, one))
                             .orElse(Stage.MOVING);
-            var otherwise = met ? Stage.DONE : before ? begun : Stage.WAITING;
+            boolean marked =
+                    Optional.ofNullable(instances.get(goal.key()))
+                            .flatMap(MoveMark::of)
+                            .isPresent();
+            var otherwise = met ? Stage.DONE : before || marked ? begun : Stage.WAITING;
             stages.put(goal.key(), now.map(Present::stage).orElse(otherwise));
         }
         return new MaintenanceProgress(stages);

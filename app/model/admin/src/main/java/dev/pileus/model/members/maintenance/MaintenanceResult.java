@@ -6,16 +6,31 @@ import dev.pileus.model.change.expected.InstanceResult;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
 import dev.pileus.model.text.Phrase;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
 /// The result of an evacuation or restore: how the run ended, and the outcome for each instance.
 ///
 /// @param instances in the plan's order; empty when they could not be read afterwards
+/// @param downtimes of the instances that the console has restarted
 public record MaintenanceResult(
-        MaintenanceForecast forecast, Ending ending, List<InstanceResult> instances) {
+        MaintenanceForecast forecast,
+        Ending ending,
+        List<InstanceResult> instances,
+        Map<InstanceKey, Duration> downtimes) {
     public MaintenanceResult {
         instances = List.copyOf(instances);
+        downtimes = Map.copyOf(downtimes);
+    }
+
+    public MaintenanceResult(
+            MaintenanceForecast forecast, Ending ending, List<InstanceResult> instances) {
+        this(forecast, ending, instances, Map.of());
+    }
+
+    MaintenanceResult withDowntimes(Map<InstanceKey, Duration> measured) {
+        return new MaintenanceResult(forecast, ending, instances, measured);
     }
 
     public boolean isDone() {
@@ -41,7 +56,10 @@ public record MaintenanceResult(
     public MaintenanceResult with(Map<InstanceKey, InstanceResult> found) {
         var goals = InstanceGoal.predicted(forecast).stream().map(InstanceGoal::key);
         return new MaintenanceResult(
-                forecast, ending, goals.filter(found::containsKey).map(found::get).toList());
+                forecast,
+                ending,
+                goals.filter(found::containsKey).map(found::get).toList(),
+                downtimes);
     }
 
     /// Returns the instances that must be started manually.
@@ -70,8 +88,7 @@ public record MaintenanceResult(
         /// @param words the server's error message
         record Failed(String request, String words) implements Ending {}
 
-        /// One of the console's own moves has failed or was cancelled, before the server's
-        /// operation.
+        /// One of the console's own moves or shutdowns has failed or was cancelled.
         record MoveFailed(Phrase words) implements Ending {}
 
         /// The request was not delivered or was refused. No operation was started, unless the

@@ -9,6 +9,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.OperationEnd;
 import dev.pileus.model.change.OperationWatch;
 import dev.pileus.model.change.StepContext;
+import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.power.InstanceStop;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.state.OperationKind;
@@ -18,11 +19,18 @@ import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
 import dev.pileus.model.forecast.maintenance.PlanStep;
 import dev.pileus.model.forecast.maintenance.PlanStep.Sentence;
+import dev.pileus.model.forecast.move.PlannedMove;
+import dev.pileus.model.forecast.status.InstanceTexts;
+import dev.pileus.model.instances.mover.MoveBatch;
+import dev.pileus.model.instances.mover.Settlement;
 import dev.pileus.model.members.maintenance.MaintenanceResult.Ending;
 import dev.pileus.model.text.Phrase;
 import java.net.HttpURLConnection;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -43,6 +51,11 @@ public record MaintenanceRunner(
     /// longer than a daemon restart takes.
     static final Duration IDLE_TIMEOUT = Duration.ofMinutes(2);
 
+    private static final int MOST_FAILURES = 5;
+
+    /// How often instances that have arrived meanwhile are moved away.
+    private static final int MOST_ROUNDS = 5;
+
     public MaintenanceRunner(
             StepContext context, MaintenanceForecast forecast, Consumer<Phrase> progress) {
         this(context, forecast, IDLE_TIMEOUT, progress);
@@ -58,30 +71,84 @@ public record MaintenanceRunner(
         if (!forecast.canRun()) {
             throw new IllegalArgumentException("Cannot run: " + forecast.obstacles());
         }
-        if (forecast instanceof EvacuationForecast evacuation) {
-            var failed = new ReplicaMoves(context, evacuation).run(forecast.moves());
-            if (failed.isPresent()) {
-                return check(failed.get());
-            }
+        var downtimes = new HashMap<InstanceKey, Duration>();
+        Ending ending;
+        try {
+            Settlement.ofAbandoned(context, forecast.member());
+            ending =
+                    forecast instanceof EvacuationForecast
+                            ? evacuate(downtimes)
+                            : restore(downtimes);
+        } catch (ClientException unsent) {
+            ending = Request.notBegun(unsent);
+        } catch (FailedException failure) {
+            ending = new Ending.MoveFailed(failure.words());
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            ending = new Ending.Unseen("POST /1.0/instances");
         }
-        var ending = ending();
-        return ending instanceof Ending.Done
-                ? new MaintenanceResult(forecast, ending, List.of())
-                : check(ending);
+        var result =
+                ending instanceof Ending.Done
+                        ? new MaintenanceResult(forecast, ending, List.of())
+                        : check(ending);
+        return result.withDowntimes(downtimes);
     }
 
-    /// Runs the steps in order and stops at the first one that does not succeed.
-    private Ending ending() {
+    /// Moves what can leave, shuts down what stays, and has the server take the rest.
+    private Ending evacuate(Map<InstanceKey, Duration> downtimes) throws InterruptedException {
+        move(forecast.moves(), downtimes);
+        moveNewcomers(downtimes);
+        var staying = new StayingInstances(context, (EvacuationForecast) forecast);
+        staying.stop();
+        Ending ending = new Ending.Done();
         for (var step : forecast.steps()) {
-            var ending =
-                    step.sentence() instanceof Sentence.Restore(var member, _)
-                            ? restore(step, member)
-                            : run(step);
+            ending = ending instanceof Ending.Done ? run(step) : ending;
+        }
+        if (ending instanceof Ending.Failed || ending instanceof Ending.NotBegun) {
+            staying.startAgain();
+        }
+        return ending;
+    }
+
+    /// Has the server restore the member, which takes no instance before that, and moves them back.
+    private Ending restore(Map<InstanceKey, Duration> downtimes) throws InterruptedException {
+        for (var step : forecast.steps()) {
+            var ending = restore(step, forecast.member());
             if (!(ending instanceof Ending.Done)) {
                 return ending;
             }
         }
+        move(forecast.moves(), downtimes);
         return new Ending.Done();
+    }
+
+    private void moveNewcomers(Map<InstanceKey, Duration> downtimes) throws InterruptedException {
+        var newcomers = new Newcomers(context, (EvacuationForecast) forecast);
+        int round = 0;
+        for (var moves = newcomers.moves(); !moves.isEmpty(); moves = newcomers.moves()) {
+            var keys = moves.stream().flatMap(move -> move.instances().stream()).toList();
+            if (++round > MOST_ROUNDS) {
+                throw newcomers.unplanned(keys);
+            }
+            move(moves, downtimes);
+            context.readBack()
+                    .note(Phrase.of("move.newcomers", InstanceTexts.names(keys), keys.size()));
+        }
+    }
+
+    private void move(List<PlannedMove> moves, Map<InstanceKey, Duration> downtimes)
+            throws InterruptedException {
+        if (moves.isEmpty()) {
+            return;
+        }
+        var result = new MoveBatch(context, progress).run(moves);
+        downtimes.putAll(result.downtimes());
+        progress.accept(Phrase.of("plan.running"));
+        if (!result.failures().isEmpty()) {
+            throw new FailedException(
+                    new Phrase.Joined(
+                            " ", result.failures().stream().limit(MOST_FAILURES).toList()));
+        }
     }
 
     /// Restores a member once the leader has its heartbeat, and starts again what a failed restore
@@ -97,13 +164,19 @@ public record MaintenanceRunner(
                     new Failure.Refused(HttpURLConnection.HTTP_UNAVAILABLE, missed.get().message());
             return new Ending.NotBegun(missed.get().request(), missed.get().leader(), refusal);
         }
-        List<InstanceKey> running;
-        try {
-            running = DisplacedInstances.running(server.instances().list(), member);
-        } catch (ClientException unread) {
-            return Request.notBegun(unread);
+        var running =
+                new ArrayList<>(DisplacedInstances.running(server.instances().list(), member));
+        var withheld = new ArrayList<InstanceKey>();
+        for (var move : forecast.moves()) {
+            move.instances().stream()
+                    .filter(key -> DisplacedInstances.withholdFromServer(context, key))
+                    .forEach(withheld::add);
+            running.removeAll(move.instances());
         }
         var ending = run(step);
+        if (!(ending instanceof Ending.Done)) {
+            withheld.forEach(key -> DisplacedInstances.returnToServer(context, key));
+        }
         if (ending instanceof Ending.Failed || ending instanceof Ending.MemberLost) {
             DisplacedInstances.startAgain(server, running);
         }
@@ -200,7 +273,7 @@ public record MaintenanceRunner(
                 return InstanceStop.requestForce(server, key);
             }
             var instance = server.instances().get(key.project(), key.name()).value();
-            return InstanceStop.requestShutdown(server, ShutdownLimit.beforeForce(instance));
+            return InstanceStop.requestShutdown(server, ShutdownLimit.beforeDeletion(instance));
         }
 
         private static Ending notBegun(ClientException e) {

@@ -1,9 +1,9 @@
 package dev.pileus.model.members.maintenance;
 
-import dev.pileus.api.Instance;
 import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.state.Origins;
 import dev.pileus.model.definitions.RsyncLosses;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.UserImpact;
@@ -34,7 +34,7 @@ public final class RunRestarts {
         var prediction = new InstancePrediction(image);
         for (var one : plan.instances()) {
             var instance = image.instance(one.key()).orElseThrow();
-            if (RsyncLosses.of(image, one).isPresent()) {
+            if (RsyncLosses.of(image, plan, one).isPresent()) {
                 byRsync.add(one.key().title());
             }
             boolean moves =
@@ -45,7 +45,7 @@ public final class RunRestarts {
                                             UserImpact.STAYS_UP,
                                             UserImpact.NOT_PREDICTABLE)
                                     .contains(one.meanwhile());
-            var origin = instance.volatileKey(Instance.EVACUATE_ORIGIN);
+            var origin = Origins.of(instance);
             boolean out = !prediction.migratesLive(instance, plan.mode());
             // A restore ignores the evacuation's mode, and the instances of other members.
             boolean back =

@@ -84,7 +84,7 @@ class InstanceMoveTest {
                 {"name": "db", "type": "container", "status": "Running", "status_code": 103,
                  "state": {"disk": {"root": {"usage": 9000000000}, "data": {"usage": -1}}}}\
                 """;
-        var move = MoveManners.choose(Json.mapper().readValue(json, Instance.class), "node4");
+        var move = moveOf(Json.mapper().readValue(json, Instance.class));
         assertThat(move.pause())
                 .isEqualTo(
                         Phrase.of(
@@ -198,15 +198,23 @@ class InstanceMoveTest {
     void migratesLiveWithEverySpellingOfTrue(String on) {
         var machine = Guest.running("vm").vm().with("migration.stateful", on).instance();
 
-        assertThat(MoveManners.choose(machine, "node4").manner())
-                .isEqualTo(InstanceMove.Manner.LIVE);
+        assertThat(moveOf(machine).manner()).isEqualTo(InstanceMove.Manner.LIVE);
     }
 
     @Test
     void restartsAMachineThatWasStartedWithoutStatefulMigration() {
         var recorded = RecordedMachines.image("late-before");
 
-        assertThat(MoveManners.choose(recorded, recorded.instances().getFirst(), "m1").manner())
+        assertThat(
+                        new MoveManners(recorded)
+                                .to("m9", List.of(InstanceKey.of(recorded.instances().getFirst())))
+                                .getFirst()
+                                .manner())
                 .isEqualTo(InstanceMove.Manner.RESTARTS);
+    }
+
+    private static InstanceMove.Move moveOf(Instance instance) {
+        var image = ClusterImage.nothing().withInstances(List.of(instance));
+        return new MoveManners(image).to("node4", List.of(InstanceKey.of(instance))).getFirst();
     }
 }

@@ -3,6 +3,8 @@ package dev.pileus.model.instances.move;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Instance;
+import dev.pileus.model.change.Affected;
+import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
@@ -24,13 +26,15 @@ import dev.pileus.model.forecast.maintenance.InstanceForecast;
 import dev.pileus.model.forecast.maintenance.JointEvacuation;
 import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.model.forecast.maintenance.RestoreForecast;
+import dev.pileus.model.forecast.placement.ScriptletSetup;
 import dev.pileus.model.forecast.start.ArrivalMode;
 import dev.pileus.model.forecast.start.StartForecast;
 import dev.pileus.model.forecast.start.StartRisk;
+import dev.pileus.model.instances.InstanceRequest;
 import dev.pileus.model.members.MemberRequest;
+import dev.pileus.model.members.maintenance.MaintenanceEffects;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
-import dev.pileus.model.text.Tone;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -118,31 +122,55 @@ class StartForecastTest {
     }
 
     @Test
-    void aMissingVolumeIsADangerInEveryView() {
-        var image = scene.pool("p", "dir").add(withVolume("required=true")).image();
-        var danger =
-                new Remark(
-                        Tone.DANGER,
-                        Phrase.of("plan.start.fails", Phrase.verbatim("db"), Phrase.verbatim("m2")),
-                        Phrase.of("plan.start.volume", "p/v"));
+    void aVolumeThatCannotGoWithItsInstanceRefusesEveryMove() {
+        var image =
+                scene.pool("p", "dir")
+                        .volumeInProfile("p", "v")
+                        .add(withVolume("required=true"))
+                        .image();
+        var facts = PlanFacts.of(image, "");
 
-        assertThat(evacuation(image).cautions()).isEmpty();
-        assertThat(evacuation(image).risks()).extracting(StartRisk::remark).containsExactly(danger);
-        assertThat(impacts(image)).containsExactly(UserImpact.STOPPED_BY_FAILURE);
+        assertThat(describe(evacuation(image).failures())).containsExactly("CERTAIN volume [m2]");
         assertThat(
                         new MemberRequest.Evacuate("m1", EvacuationMode.AUTOMATIC)
-                                .draft(PlanFacts.of(image, ""))
-                                .cautions())
-                .containsExactly(danger);
-        assertThat(
-                        InstanceMove.of(
-                                        image,
-                                        List.of(DB),
-                                        "m2",
-                                        new StockCommands(image.server().product(), ""))
-                                .cautions())
-                .contains(danger);
+                                .draft(facts)
+                                .obstacles())
+                .singleElement()
+                .asString()
+                .contains("p/v");
+        assertThat(new InstanceRequest.Move(List.of(DB), "m2").draft(facts).obstacles())
+                .singleElement()
+                .asString()
+                .contains("p/v");
         assertThat(MemberVerdict.of(image, "m1").answer()).isEqualTo(MemberVerdict.Answer.NO);
+    }
+
+    @Test
+    void theConsoleAvoidsATargetOnWhichTheStartFails() {
+        var db = forced("type=proxy", "listen=tcp:0.0.0.0:80");
+        var forecast = evacuation(scene.add(db).add(db.in("blue").on("m2")).image());
+
+        assertThat(forecast.failures()).isEmpty();
+        assertThat(forecast.arrivals()).containsOnlyKeys("m3");
+    }
+
+    @Test
+    void aMoveIsTakenBackIfTheStartFailsOnEveryTarget() {
+        var db = forced("type=proxy", "listen=tcp:0.0.0.0:80");
+        var image = scene.add(db).add(db.in("blue").on("m2")).add(db.in("red").on("m3")).image();
+
+        assertThat(impacts(evacuation(image))).containsExactly(UserImpact.LEFT_RUNNING);
+        assertThat(MaintenanceEffects.of(evacuation(image), image))
+                .filteredOn(effect -> effect.subject().equals(Affected.of(DB)))
+                .extracting(Effect::kind)
+                .containsExactly(Effect.Kind.RESTARTS);
+    }
+
+    @Test
+    void anInstanceThatCanStartNowhereStaysStopped() {
+        var image = scene.add(guest("db").with("security.protection.start", "true")).image();
+
+        assertThat(impacts(evacuation(image))).containsExactly(UserImpact.STOPPED_BY_FAILURE);
     }
 
     @ParameterizedTest
@@ -402,11 +430,11 @@ class StartForecastTest {
     }
 
     private static List<UserImpact> impacts(ClusterImage image) {
-        return evacuation(image).instances().stream().map(InstanceForecast::meanwhile).toList();
+        return impacts(byServer(image));
     }
 
     private static List<String> risks(ClusterImage image) {
-        return describe(evacuation(image).failures());
+        return describe(byServer(image).failures());
     }
 
     private static List<String> describe(List<StartRisk> risks) {
@@ -418,5 +446,14 @@ class StartForecastTest {
                                         one.hazard().textKey().replace("plan.start.", ""),
                                         one.targets()))
                 .toList();
+    }
+
+    /// The server does not avoid a target on which an instance fails.
+    private static EvacuationForecast byServer(ClusterImage image) {
+        return EvacuationForecast.under(image, "m1", ScriptletSetup.saved(image));
+    }
+
+    private static List<UserImpact> impacts(EvacuationForecast forecast) {
+        return forecast.instances().stream().map(InstanceForecast::meanwhile).toList();
     }
 }

@@ -48,8 +48,22 @@ class TiedMovesTest {
     }
 
     @Test
+    void saysNothingOfALocalVolumeThatGoesAlong() {
+        var move =
+                move(
+                        scene(withVolumeOn("local"))
+                                .poolWith(
+                                        "local",
+                                        "zfs",
+                                        "/1.0/storage-pools/local/volumes/custom/data?target=m1"));
+
+        assertThat(cautions(move)).isEmpty();
+        assertThat(move.obstacles()).isEmpty();
+    }
+
+    @Test
     void asksBeforeLeavingALocalVolumeBehind() {
-        var move = move(scene(withVolumeOn("local")));
+        var move = move(scene(withVolumeOn("local")).volumeInProfile("local", "data"));
 
         assertThat(cautions(move))
                 .containsExactly("The device data (web) will not move with the instance.");

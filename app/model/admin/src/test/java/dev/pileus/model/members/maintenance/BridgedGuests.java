@@ -3,7 +3,7 @@ package dev.pileus.model.members.maintenance;
 import dev.pileus.testkit.RealCluster;
 
 /// Sets up a managed bridge with static addresses and forwards, on members in namespaces.
-final class BridgedGuests {
+public final class BridgedGuests {
     static final String BRIDGE = "ties";
     static final String PROFILE = "bridged";
     static final String GATEWAY = "10.77.0.1";
@@ -11,7 +11,7 @@ final class BridgedGuests {
     private BridgedGuests() {}
 
     /// Creates the bridge and its profile, for which all members must be online.
-    static void prepare(RealCluster cluster) {
+    public static void prepare(RealCluster cluster) {
         cluster.members()
                 .forEach(
                         one -> cluster.client("network", "create", BRIDGE, "--target", one.name()));
@@ -34,7 +34,7 @@ final class BridgedGuests {
     }
 
     /// Returns the arguments that launch an instance with a static address.
-    static String[] withAddress(String address) {
+    public static String[] withAddress(String address) {
         return new String[] {"-p", "default", "-p", PROFILE, "-d", "eth0,ipv4.address=" + address};
     }
 

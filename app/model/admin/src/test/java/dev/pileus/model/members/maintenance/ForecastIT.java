@@ -7,6 +7,7 @@ import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.PileusCluster;
+import dev.pileus.testkit.RealBtrfs;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.RealContainers;
 import dev.pileus.testkit.RealIncus;
@@ -26,6 +27,7 @@ import org.slf4j.LoggerFactory;
 /// Compares the forecasts with what real servers do, in seeded random sequences of maintenance and
 /// failures. `PILEUS_FORECAST_STEPS` sets the steps for each server, `PILEUS_FORECAST_SEED` the
 /// first seed.
+@RealBtrfs
 class ForecastIT {
     private static final Logger LOG = LoggerFactory.getLogger(ForecastIT.class);
     private static final int STEPS =
@@ -90,19 +92,19 @@ class ForecastIT {
 
     @Test
     @RealIncus6
-    void foreseesAMissingVolumeOnIncus6() {
-        missingVolume(Incus6Cluster::start);
+    void foreseesThatAVolumeGoesAlongOnIncus6() {
+        localVolume(Incus6Cluster::start);
     }
 
     @Test
     @RealPileus
     @RealContainers
-    void foreseesAMissingVolumeOnPileus() {
-        missingVolume(PileusCluster::start);
+    void foreseesThatAVolumeGoesAlongOnPileus() {
+        localVolume(PileusCluster::start);
     }
 
-    /// Compares what becomes of the failing instance and of the next one, in which servers differ.
-    private static void missingVolume(Function<ClusterOptions, RealCluster> start) {
+    /// The server's own evacuation would leave the volume behind.
+    private static void localVolume(Function<ClusterOptions, RealCluster> start) {
         var tally = new AlarmTally();
         try (var cluster = start.apply(ClusterOptions.size(2));
                 var trial = new ForecastTrial(cluster, tally)) {
@@ -120,11 +122,10 @@ class ForecastIT {
                     "source=v",
                     "path=/v");
             trial.settledImage();
-
-            trial.underFault(() -> trial.evacuate("m1"));
-
+            assertThat(trial.evacuate("m1")).isTrue();
             assertThat(trial.takeMismatches()).isEmpty();
-            assertThat(tally).hasToString("{fault/will fail/failed=1}");
+            assertThat(cluster.client("list", "-f", "csv", "-c", "sL").lines())
+                    .containsOnly("RUNNING,m2");
         }
     }
 

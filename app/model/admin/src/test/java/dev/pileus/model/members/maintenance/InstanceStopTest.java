@@ -9,13 +9,11 @@ import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerClient;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.power.InstanceStop;
-import dev.pileus.model.change.power.PauseMark;
 import dev.pileus.model.change.readback.ResultReport;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Script;
 import dev.pileus.model.cluster.state.ShutdownLimit;
 import dev.pileus.model.forecast.Guest;
-import dev.pileus.model.instances.move.Relocation;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -53,40 +51,15 @@ class InstanceStopTest {
     void takesTheLimitFromTheInstance(String value, int beforeForce, int forDiskWork) {
         var instance = web(value).instance();
 
-        assertThat(ShutdownLimit.beforeForce(instance))
+        assertThat(ShutdownLimit.beforeDeletion(instance))
                 .isEqualTo(new ShutdownLimit(WEB, beforeForce, true));
         assertThat(ShutdownLimit.forDiskWork(instance))
                 .isEqualTo(new ShutdownLimit(WEB, forDiskWork, false));
-    }
-
-    @Test
-    void aMoveGrantsTheTimeThatTheInstanceHasWhenItStops() {
-        shows(web("900")).answers(POWER, "{}").answers("POST /1.0/instances/web@m2", "{}");
-
-        new Relocation(WEB, "m2").moveWithRestart(StepContext.detached(client));
-
-        assertThat(stops()).singleElement().asString().contains("\"timeout\":900");
-    }
-
-    @Test
-    void aMoveDoesNotStopAnInstanceThatHasBecomeEphemeral() {
-        shows(web("").passing());
-
-        assertThatThrownBy(() ->
-                        new Relocation(WEB, "m2").moveWithRestart(StepContext.detached(client)))
-                .hasMessageContaining("members.move.ephemeral");
-        assertThat(server.requests()).containsOnly(READ);
-    }
-
-    @Test
-    void aMoveDoesNotMarkAnInstanceThatWasStoppedSinceThePlan() {
-        shows(web("").status(StatusCode.STOPPED))
-                .refuses(POWER, 400, "The instance is already stopped");
-
-        assertThatThrownBy(() ->
-                        new Relocation(WEB, "m2").moveWithRestart(StepContext.detached(client)))
-                .hasMessageContaining("already stopped");
-        assertThat(server.requests()).noneMatch(request -> request.contains(PauseMark.KEY));
+        assertThat(ShutdownLimit.forMove(instance))
+                .isEqualTo(
+                        value.isEmpty()
+                                ? new ShutdownLimit(WEB, forDiskWork, false)
+                                : new ShutdownLimit(WEB, beforeForce, true));
     }
 
     @Test
@@ -121,7 +94,8 @@ class InstanceStopTest {
     void workThatNeedsACleanDiskFailsAtTheLimit() {
         shows(web("1")).refuses(POWER, 500, TIMED_OUT);
 
-        assertThatThrownBy(() -> shutDown(1, false)).isInstanceOf(ClientException.class);
+        assertThatThrownBy(() -> shutDown(1, false))
+                .isInstanceOf(InstanceStop.SlowShutdownException.class);
         assertThat(stops()).hasSize(1);
     }
 

@@ -10,14 +10,11 @@ import dev.pileus.model.change.Task;
 import dev.pileus.model.change.readback.FakeTimer;
 import dev.pileus.model.change.readback.ResultReport;
 import dev.pileus.model.change.readback.ServerChange;
-import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.Script;
-import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.forecast.StockCommands;
-import dev.pileus.model.instances.move.Relocation;
 import dev.pileus.model.members.CephRemovalPlan;
 import dev.pileus.model.members.RemovalPlan;
 import dev.pileus.model.text.Phrase;
@@ -36,8 +33,7 @@ class LostAnswersTest {
     private static final String UNKNOWN = "plan.unanswered";
     private static final String REMOVAL = "DELETE /1.0/cluster/members/m4";
     private static final String STATE = "POST /1.0/cluster/members/m4/state";
-    private static final String POWER = "PUT /1.0/instances/web/state";
-    private static final String MOVE = "POST /1.0/instances/web@m2";
+
     private static final String WAIT = "/1.0/operations/op/wait";
     private static final String RUNNING = "{\"id\":\"op\",\"status_code\":103}";
 
@@ -118,55 +114,6 @@ class LostAnswersTest {
     }
 
     @Test
-    void aMoveWhoseAnswerIsLostStartsNothing() {
-        server.answers(POWER, "{}").losesAnswers(MOVE, 1);
-
-        assertThat(run(move()).text()).contains(UNKNOWN, "members.move.keptStopped");
-        assertThat(powerChanges()).singleElement().asString().contains("stop");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"404, Operation not found", "503, no leader"})
-    void aMoveWhoseEndIsNotSeenStartsNothing(int status, String error) {
-        server.answers(POWER, "{}").begins(MOVE, RUNNING).refuses(WAIT, status, error);
-
-        assertThat(run(move()).text()).contains(UNKNOWN, "members.move.keptStopped");
-        assertThat(powerChanges()).singleElement().asString().contains("stop");
-    }
-
-    @Test
-    void aFailedMoveTriesToStartTheInstanceAgain() {
-        server.answers(POWER, "{}").refuses(POWER, 500, "Instance is busy");
-        server.begins(MOVE, RUNNING).answers(WAIT, RUNNING.replace("103", "400"));
-
-        assertThat(run(move()).text()).contains("members.move.leftStopped").doesNotContain(UNKNOWN);
-        assertThat(powerChanges()).hasSize(2).last().asString().contains("start");
-    }
-
-    @Test
-    void aShutdownWhoseAnswerIsLostIsNotForced() {
-        server.losesAnswers(POWER, 1);
-
-        assertThat(run(move()).text()).contains("sample.failed", "members.move.mayBeStopped");
-        assertThat(powerChanges()).hasSize(1);
-    }
-
-    @Test
-    void aStartOnTheTargetIsUnknownIfItsAnswerIsLost() {
-        server.answers(POWER, "{}").losesAnswers(POWER, 1).answers(MOVE, "{}");
-
-        assertThat(run(move()).text()).contains("members.move.startUnknown");
-    }
-
-    @Test
-    void aStartAfterARefusedMoveIsUnknownIfItsAnswerIsLost() {
-        server.answers(POWER, "{}").losesAnswers(POWER, 1).refuses(MOVE, 500, "No space");
-
-        assertThat(run(move()).text())
-                .contains("sample.failed", "members.move.mayBeStopped", "No space");
-    }
-
-    @Test
     void aRemovalIsUnknownIfTheClusterCannotBeRead() {
         server.losesAnswers(REMOVAL, 1).refuses("GET /1.0/cluster", 503, "no leader");
 
@@ -228,18 +175,6 @@ class LostAnswersTest {
         var members = image.members().stream().map(MemberImage::member).toList();
         server.answers("GET /1.0/cluster", "{\"enabled\":true}")
                 .answers("GET /1.0/cluster/members", Json.mapper().writeValueAsString(members));
-    }
-
-    private List<String> powerChanges() {
-        return server.requests().stream().filter(one -> one.startsWith(POWER)).toList();
-    }
-
-    private Sample move() {
-        server.answers(
-                "GET /1.0/instances/web",
-                Json.mapper().writeValueAsString(Guest.running("web").instance()));
-        var move = new Relocation(new InstanceKey("default", "web"), "m2");
-        return new Sample(move::moveWithRestart);
     }
 
     private static RemovalPlan removal() {

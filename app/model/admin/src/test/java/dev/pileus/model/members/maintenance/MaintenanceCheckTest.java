@@ -88,7 +88,7 @@ class MaintenanceCheckTest {
 
         assertThat(result.leftStopped())
                 .extracting(one -> one.instance().name())
-                .containsExactly("b", "c");
+                .containsExactlyInAnyOrder("b", "c");
         assertThat(result.handled()).isEqualTo(1);
     }
 

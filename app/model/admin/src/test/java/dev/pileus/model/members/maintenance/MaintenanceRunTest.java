@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pileus.model.change.expected.InstanceResult;
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Script;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
+import dev.pileus.model.forecast.placement.ScriptletSetup;
 import dev.pileus.model.members.maintenance.MaintenanceResult.Ending;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -33,11 +35,10 @@ class MaintenanceRunTest {
             "[{\"name\":\"a\",\"project\":\"default\",\"location\":\"m2\",\"status_code\":103}]";
     private static final String NOT_MOVED = MOVED.replace("m2", "m1");
 
+    private final ClusterImage image =
+            Scene.of(Software.INCUS_6_0_4, "m1", "m2").running("m1", "a").image();
     private final EvacuationForecast plan =
-            EvacuationForecast.of(
-                    Scene.of(Software.INCUS_6_0_4, "m1", "m2").running("m1", "a").image(),
-                    "m1",
-                    EvacuationMode.AUTOMATIC);
+            EvacuationForecast.under(image, "m1", ScriptletSetup.saved(image));
     private Script server;
 
     @BeforeEach

@@ -23,6 +23,7 @@ import java.util.random.RandomGenerator;
 public final class RandomOperator {
     static final String PROJECT = "limited";
     private static final int MOST_INSTANCES = 7;
+    private static final String BTRFS = "fast";
     private static final List<String> AUTOSTART = List.of("-c", "boot.autostart=true");
     private static final List<List<String>> KINDS =
             List.of(
@@ -56,6 +57,11 @@ public final class RandomOperator {
                 "source=/usr/share",
                 "path=/mnt");
         createProject(cluster);
+        for (var member : cluster.members()) {
+            cluster.client(
+                    "storage", "create", BTRFS, "btrfs", "size=1GiB", "--target", member.name());
+        }
+        cluster.client("storage", "create", BTRFS, "btrfs");
         if (cluster instanceof LxdCluster) {
             addKindsOfLxd();
         }
@@ -78,6 +84,8 @@ public final class RandomOperator {
                 "restricted.containers.privilege=allow",
                 "-c",
                 "restricted.cluster.target=allow",
+                "-c",
+                "restricted.backups=allow",
                 "-c",
                 "restricted.cluster.groups=g");
         cluster.client(
@@ -281,10 +289,38 @@ public final class RandomOperator {
             trial.publish(new ForwardLedger.Entry(member, "192.0.2." + launched, name), address);
             return;
         }
+        if (launched % 3 == 2 && random.nextInt(3) > 0) {
+            launchWithData(name, member);
+            return;
+        }
         cluster.launch(name, member, kind.toArray(String[]::new));
         if (kind.equals(AUTOSTART) || (kind.isEmpty() && random.nextInt(3) == 0)) {
             cluster.client("stop", "--force", name);
         }
+    }
+
+    /// Launches a container that is copied first, goes as an archive, or takes a volume along.
+    private void launchWithData(String name, String member) {
+        var pool = pick(List.of(BTRFS, "default"));
+        cluster.launch(name, member, "-s", pool);
+        if (random.nextBoolean()) {
+            cluster.client("storage", "volume", "create", pool, name, "--target", member);
+            cluster.client(
+                    "config",
+                    "device",
+                    "add",
+                    name,
+                    "data",
+                    "disk",
+                    "pool=" + pool,
+                    "source=" + name,
+                    "path=/data");
+        }
+        var data =
+                pool.equals(BTRFS)
+                        ? "busybox head -c 70000000 /dev/zero >/bulk"
+                        : "echo >/a; busybox ln /a /b";
+        cluster.client("exec", name, "--", "sh", "-ec", data);
     }
 
     private <T> T pick(List<T> options) {

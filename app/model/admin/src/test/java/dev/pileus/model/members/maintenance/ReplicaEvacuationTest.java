@@ -20,7 +20,6 @@ import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
 import dev.pileus.model.forecast.maintenance.MemberVerdict;
 import dev.pileus.model.forecast.maintenance.MemberVerdict.Answer;
 import dev.pileus.model.forecast.maintenance.RestoreForecast;
-import dev.pileus.model.forecast.placement.ScriptletSetup;
 import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
@@ -93,13 +92,10 @@ class ReplicaEvacuationTest {
     }
 
     @Test
-    void leavesToTheServerWhatItPlacesWell() {
-        scene.add(replica("db1", "m1")).add(replica("db2", "m2"));
+    void avoidsTheMemberOfAnotherReplica() {
+        scene.add(replica("db1", "m1")).add(replica("db2", "m2")).running("m3", "x", "y");
 
-        assertThat(plan())
-                .isEqualTo(
-                        EvacuationForecast.under(
-                                scene.image(), "m1", ScriptletSetup.saved(scene.image())));
+        assertThat(moves(plan())).containsExactly("db1 m3");
     }
 
     @Test
@@ -129,7 +125,7 @@ class ReplicaEvacuationTest {
     void warnsWhereNoEligibleMemberIsFree() {
         scene.add(replica("db1", "m1")).add(replica("db2", "m2")).scheduler("m3", "manual");
 
-        assertThat(moves(plan())).isEmpty();
+        assertThat(moves(plan())).containsExactly("db1 m2");
         assertThat(cautions(plan())).contains("db1 may share m2 with another replica of db.");
         assertThat(answer()).isEqualTo(Answer.AFTER_EVACUATION);
     }
@@ -142,7 +138,7 @@ class ReplicaEvacuationTest {
                         "instances.placement.scriptlet",
                         "def instance_placement(request, candidate_members):\n  set_target('m2')\n");
 
-        assertThat(moves(plan())).isEmpty();
+        assertThat(moves(plan())).containsExactly("db1 m2");
         assertThat(cautions(plan())).contains("db1 may share m2");
     }
 
@@ -155,19 +151,18 @@ class ReplicaEvacuationTest {
                         .running("m3", "x", "y");
         var plan = EvacuationForecast.of(lxd.image(), "m1", EvacuationMode.AUTOMATIC);
 
-        assertThat(moves(plan)).isEmpty();
-        assertThat(cautions(plan)).contains("db1 may share m2");
+        assertThat(moves(plan)).containsExactly("db1 m3");
+        assertThat(plan.moves().getFirst().parts().getFirst().keys())
+                .containsEntry(Instance.CLUSTER_GROUP, "default");
     }
 
     @Test
-    void aRestoreWarnsIfItRestartsEveryReplica() {
+    void aRestoreMovesTheReplicasInTurn() {
         scene.status("Evacuated", "m1")
                 .add(replica("db1", "m2").with(Instance.EVACUATE_ORIGIN, "m1"))
                 .add(replica("db2", "m3").with(Instance.EVACUATE_ORIGIN, "m1"));
-        assertThat(cautions(restore())).contains("The service db is interrupted");
-
-        scene.add(replica("db3", "m3"));
-        assertThat(cautions(restore())).isEmpty();
+        assertThat(moves(restore())).containsExactly("db1 m1 awaited", "db2 m1");
+        assertThat(cautions(restore())).doesNotContain("interrupted");
     }
 
     @Test
@@ -205,9 +200,9 @@ class ReplicaEvacuationTest {
     private static List<String> moves(MaintenanceForecast plan) {
         return plan.moves().stream()
                 .map(one ->
-                        one.instance().name()
+                        one.instances().getFirst().name()
                                 + " "
-                                + one.target()
+                                + one.to()
                                 + (one.awaited() ? " awaited" : ""))
                 .toList();
     }

@@ -47,17 +47,17 @@ class ShutdownPlansTest {
         var all = image.instances().stream().map(InstanceKey::of).toList();
 
         assertThat(limits(InstanceMove.of(image, all, "m2", commands)))
-                .contains(LIMIT, "db2, web may take up to 30 s", "stopped by force")
+                .contains(
+                        LIMIT, "stopped by force", "db2, web may take up to 120 s", "not be forced")
                 .doesNotContain("idle");
     }
 
     @Test
-    void anEvacuationNamesTheLimitsOfItsOwnMoves() {
+    void anEvacuationNamesTheLimitOfEachInstance() {
         var plan = EvacuationForecast.of(image, "m1", EvacuationMode.AUTOMATIC);
 
         assertThat(limits(MaintenancePlan.of(plan, commands)))
-                .contains(LIMIT, "stopped by force")
-                .doesNotContain("web");
+                .contains(LIMIT, "stopped by force", "db2, web may take up to 120 s");
     }
 
     @Test

@@ -265,9 +265,9 @@ class ScriptedPlansTest {
 
     @Test
     void reusesAForecastUntilSomethingThatItRestsOnChanges() {
-        var first = plan(image(three(Software.PILEUS), BY_COUNT)).instances().getFirst();
+        var first = byServer(image(three(Software.PILEUS), BY_COUNT)).instances().getFirst();
 
-        assertThat(plan(image(three(Software.PILEUS), BY_COUNT)).instances().getFirst())
+        assertThat(byServer(image(three(Software.PILEUS), BY_COUNT)).instances().getFirst())
                 .isSameAs(first);
         assertThat(targets(image(three(Software.PILEUS).running("m2", "x"), BY_COUNT)).getFirst())
                 .isEqualTo(new MovesTo("m3"));
@@ -347,7 +347,11 @@ class ScriptedPlansTest {
     }
 
     private static List<Destination> targets(ClusterImage image) {
-        return plan(image).instances().stream().map(InstanceForecast::destination).toList();
+        return byServer(image).instances().stream().map(InstanceForecast::destination).toList();
+    }
+
+    private static EvacuationForecast byServer(ClusterImage image) {
+        return EvacuationForecast.under(image, "m1", ScriptletSetup.saved(image));
     }
 
     private static List<UserImpact> impacts(ClusterImage image) {

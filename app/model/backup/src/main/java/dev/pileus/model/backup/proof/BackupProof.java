@@ -1,10 +1,10 @@
 package dev.pileus.model.backup.proof;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import dev.pileus.model.archives.MemberUpload;
 import dev.pileus.model.backup.restore.BackupChoice;
 import dev.pileus.model.backup.restore.BackupLocation;
 import dev.pileus.model.backup.restore.KeyTranslation;
-import dev.pileus.model.backup.restore.MemberUpload;
 import dev.pileus.model.backup.restore.RestoreSelection;
 import dev.pileus.model.backup.restore.TargetCheck;
 import dev.pileus.model.backup.store.FolderRequest;

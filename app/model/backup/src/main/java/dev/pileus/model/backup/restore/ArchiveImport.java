@@ -9,6 +9,8 @@ import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.archives.ArchiveSource;
 import dev.pileus.model.archives.ArchiveUpload;
+import dev.pileus.model.archives.InstanceOverrides;
+import dev.pileus.model.archives.MemberUpload;
 import dev.pileus.model.archives.twins.TwinDevices;
 import dev.pileus.model.backup.store.BackupItem;
 import dev.pileus.model.change.ErrorTexts;
@@ -200,7 +202,8 @@ public sealed interface ArchiveImport extends Task {
             var place = direct ? target : target.on("");
             way.send(
                     server,
-                    target,
+                    target.project(),
+                    target.member(),
                     receiver ->
                             upload(
                                     context,

@@ -9,6 +9,7 @@ import dev.pileus.client.BackupCalls;
 import dev.pileus.model.archives.ArchiveConversion;
 import dev.pileus.model.archives.ArchiveSource;
 import dev.pileus.model.archives.ArchiveTransfer;
+import dev.pileus.model.archives.InstanceOverrides;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.text.Phrase;

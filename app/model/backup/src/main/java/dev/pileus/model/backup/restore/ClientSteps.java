@@ -4,6 +4,7 @@ import dev.pileus.api.Certificate;
 import dev.pileus.api.Flags;
 import dev.pileus.api.Project;
 import dev.pileus.base.Sha256;
+import dev.pileus.model.archives.ClientAuthorization;
 import dev.pileus.model.backup.restore.RestoreDraft.Phase;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;

@@ -1,5 +1,7 @@
 package dev.pileus.model.backup.restore;
 
+import dev.pileus.model.archives.InstanceOverrides;
+import dev.pileus.model.archives.MemberUpload;
 import dev.pileus.model.backup.restore.BackupHistory.Archive;
 import dev.pileus.model.backup.store.BackupItem;
 import dev.pileus.model.backup.store.BackupOmission;

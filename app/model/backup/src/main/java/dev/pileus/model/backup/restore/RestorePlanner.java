@@ -1,6 +1,7 @@
 package dev.pileus.model.backup.restore;
 
 import dev.pileus.api.StatusCode;
+import dev.pileus.model.archives.MemberUpload;
 import dev.pileus.model.backup.store.BackupDefinitions;
 import dev.pileus.model.backup.store.BackupItem;
 import dev.pileus.model.backup.store.StoredBackup;

@@ -49,11 +49,6 @@ record ArchiveDownload(
         SurveyReads reads) {
     private static final int ATTEMPTS = 3;
 
-    /// The compressions to ask for if the archive is not kept in them, the cheapest first. `none`
-    /// is not among them: Incus never ends such an export if its client has gone, nor one that has
-    /// filled the server's disk.
-    static final List<String> FAST_ALGORITHMS = List.of("zstd -1", "gzip -1", "gzip");
-
     /// How long a server may take to end an export whose stream has ended.
     private static final Duration WIND_UP = Duration.ofSeconds(10);
 
@@ -81,7 +76,9 @@ record ArchiveDownload(
         boolean rewrites = (marked && one.volume() == null) || !snapshot.isEmpty();
         var algorithms =
                 new ArrayDeque<>(
-                        unpacks(one) && !one.isBucket() ? FAST_ALGORITHMS : List.of("gzip"));
+                        unpacks(one) && !one.isBucket()
+                                ? ArchiveExport.FAST_ALGORITHMS
+                                : List.of("gzip"));
         for (int failures = 0; ; ) {
             var before = one.snapshots(api);
             rewrites |= before.stream().anyMatch(StagedExports::isTemporarySnapshot);

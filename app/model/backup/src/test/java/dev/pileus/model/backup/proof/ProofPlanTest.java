@@ -5,10 +5,10 @@ import static dev.pileus.model.backup.proof.ProofSamples.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.StoragePool;
+import dev.pileus.model.archives.MemberUpload;
 import dev.pileus.model.backup.restore.BackupChoice;
 import dev.pileus.model.backup.restore.ImportTarget;
 import dev.pileus.model.backup.restore.KeyTranslation;
-import dev.pileus.model.backup.restore.MemberUpload;
 import dev.pileus.model.backup.store.BackupItem;
 import dev.pileus.model.backup.store.BackupOmission;
 import dev.pileus.model.backup.store.BackupOmission.Reason;

@@ -3,6 +3,7 @@ package dev.pileus.model.backup.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.yaml.YamlReader;
+import dev.pileus.model.archives.InstanceOverrides;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Map;

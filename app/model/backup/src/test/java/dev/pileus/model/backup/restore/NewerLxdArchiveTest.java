@@ -8,6 +8,7 @@ import dev.pileus.base.Subprocess;
 import dev.pileus.base.tar.TarEditor;
 import dev.pileus.base.tar.TarReader;
 import dev.pileus.model.archives.ArchiveSource;
+import dev.pileus.model.archives.InstanceOverrides;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

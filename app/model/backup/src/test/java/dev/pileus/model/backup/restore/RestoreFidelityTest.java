@@ -3,6 +3,7 @@ package dev.pileus.model.backup.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Project;
+import dev.pileus.model.archives.MemberUpload;
 import dev.pileus.model.backup.retention.ArchiveFixture;
 import dev.pileus.model.backup.retention.StoreScenario;
 import dev.pileus.model.backup.store.BackupFolder;

@@ -8,6 +8,7 @@ import dev.pileus.api.Project;
 import dev.pileus.api.StoragePool;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.base.Sha256;
+import dev.pileus.model.archives.MemberUpload;
 import dev.pileus.model.backup.store.BackupDefinitions;
 import dev.pileus.model.backup.store.BackupDefinitions.PerMember;
 import dev.pileus.model.backup.store.BackupFolder;

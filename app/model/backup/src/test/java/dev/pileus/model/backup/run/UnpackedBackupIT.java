@@ -8,6 +8,7 @@ import dev.pileus.client.BackupCalls.ExportOptions;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.exports.ExportSource;
 import dev.pileus.client.remotes.FoundRemotes;
+import dev.pileus.model.archives.ArchiveExport;
 import dev.pileus.model.backup.job.BackupJob;
 import dev.pileus.model.backup.job.RecordedBackupPlan;
 import dev.pileus.model.backup.retention.Retention;
@@ -177,7 +178,7 @@ class UnpackedBackupIT {
 
     private static void acceptsTheFastCompressions(ServerApi api) throws IOException {
         var source = ExportSource.instance("default", "db");
-        for (var algorithm : ArchiveDownload.FAST_ALGORITHMS) {
+        for (var algorithm : ArchiveExport.FAST_ALGORITHMS) {
             long size =
                     api.backups()
                             .storeAndRead(

@@ -3,6 +3,7 @@ package dev.pileus.model.change.power;
 import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.api.StatusCode;
 import dev.pileus.base.Deadline;
+import dev.pileus.base.Retry;
 import dev.pileus.client.Accepted;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
@@ -15,6 +16,7 @@ import dev.pileus.model.cluster.Reads;
 import dev.pileus.model.cluster.state.ShutdownLimit;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 
 /// Stops an instance; no other class of the console sends that request. Methods throw as a [Task]
 /// does.
@@ -51,7 +53,7 @@ public final class InstanceStop {
                 return;
             }
             if (!limit.forces()) {
-                throw failure;
+                throw new SlowShutdownException(limit);
             }
             forceAfterLimit(context, limit);
         }
@@ -71,6 +73,16 @@ public final class InstanceStop {
         var finding = ResultFinding.differs(forced(limit), Phrase.of("pause.forced.advice"));
         context.readBack()
                 .found(finding.about(limit.instance().project(), limit.instance().name()));
+    }
+
+    /// Waits as long again for a shutdown that has outlasted its limit, so that the caller can
+    /// start the instance again. Returns whether it has stopped.
+    public static boolean awaitLate(StepContext context, ShutdownLimit limit) {
+        BooleanSupplier stopped = () -> hasStopped(context.server(), limit.instance());
+        Retry.every(Duration.ofSeconds(1))
+                .within(limit.duration())
+                .until(() -> context.isStopped() || stopped.getAsBoolean());
+        return stopped.getAsBoolean();
     }
 
     /// Stops an instance at once and waits for that.
@@ -101,5 +113,14 @@ public final class InstanceStop {
         return Reads.attempt(() -> server.instances().get(key.project(), key.name()).value())
                 .filter(instance -> instance.statusCode() == StatusCode.STOPPED)
                 .isPresent();
+    }
+
+    /// Thrown for an instance that still runs at the end of its limit, and was not forced.
+    public static final class SlowShutdownException extends FailedException {
+        private static final long serialVersionUID = 1L;
+
+        SlowShutdownException(ShutdownLimit limit) {
+            super(Phrase.of("pause.slow", limit.instance().title(), limit.seconds()));
+        }
     }
 }

@@ -135,9 +135,7 @@ public record MarkedStop(StepContext context, InstanceKey instance) {
     /// @throws FailedException if another run holds the instance
     public void mark(Instance found, Purpose purpose) {
         var now = InstantSource.system().instant();
-        if (PauseMark.of(found)
-                .filter(other -> other.isActive(found, now) && !other.isOfOwnWork())
-                .isPresent()) {
+        if (PauseMark.isBusy(found, now)) {
             throw new FailedException(Phrase.of("pause.busy", instance.title()));
         }
         var limit = MAX_WORK.plus(ShutdownLimit.forDiskWork(found).duration());

@@ -10,6 +10,7 @@ import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.connections.OwnIdentity;
+import dev.pileus.model.forecast.move.MoveMark;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.time.Instant;
@@ -148,6 +149,19 @@ public record PauseMark(
                 || (owner.equals(OwnIdentity.userAtHost()) && ProcessHandle.of(pid).isEmpty());
     }
 
+    /// Returns whether a console is moving an instance to another member.
+    private static boolean isMoving(Instance found, Instant now) {
+        return MoveMark.of(found).filter(mark -> !mark.isAbandoned(now)).isPresent();
+    }
+
+    /// Returns whether another run pauses or stops an instance, or is about to.
+    public static boolean isBusy(Instance found, Instant now) {
+        return of(found)
+                        .filter(mark -> mark.isActive(found, now) && !mark.isOfOwnWork())
+                        .isPresent()
+                || isMoving(found, now);
+    }
+
     /// Sets this mark, unless another run has marked the instance or it no longer runs.
     public void write(ServerApi api, Instant now) {
         edit(
@@ -155,6 +169,7 @@ public record PauseMark(
                 instance,
                 found -> {
                     if (!found.isRunning()
+                            || isMoving(found, now)
                             || of(found).filter(mark -> mark.isActive(found, now)).isPresent()) {
                         throw new FailedException(Phrase.of("pause.busy", instance.title()));
                     }

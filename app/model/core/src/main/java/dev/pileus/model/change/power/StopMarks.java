@@ -3,18 +3,34 @@ package dev.pileus.model.change.power;
 import dev.pileus.api.Instance;
 import dev.pileus.model.change.power.PauseMark.Work;
 import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.forecast.move.MoveMark;
 import dev.pileus.model.text.Phrase;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Describes the instances that a [MarkedStop] keeps stopped, or has left stopped.
 public final class StopMarks {
     private StopMarks() {}
 
-    /// Returns a sentence for each instance that interrupted work has left stopped.
+    /// Returns a sentence for each instance that interrupted work has left stopped, and for each
+    /// move that it has not ended.
     public static List<Phrase> leftStopped(List<Instance> instances, Instant now) {
-        return instances.stream().flatMap(instance -> leftStopped(instance, now).stream()).toList();
+        var moves =
+                MoveMark.all(instances).stream()
+                        .filter(mark -> mark.isAbandoned(now))
+                        .map(mark ->
+                                Phrase.of(
+                                        "move.left",
+                                        mark.instance().title(),
+                                        mark.from(),
+                                        mark.to(),
+                                        mark.arguments()));
+        return Stream.concat(
+                        instances.stream().flatMap(instance -> leftStopped(instance, now).stream()),
+                        moves)
+                .toList();
     }
 
     private static Optional<Phrase> leftStopped(Instance instance, Instant now) {

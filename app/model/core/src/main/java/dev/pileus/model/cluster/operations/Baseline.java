@@ -4,6 +4,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.operations.OperationWork.OperationProgress.Count;
+import dev.pileus.model.cluster.state.Origins;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -97,7 +98,7 @@ sealed interface Baseline {
     }
 
     private static boolean comesFrom(Instance instance, String member) {
-        return instance.volatileKey(Instance.EVACUATE_ORIGIN).equals(member);
+        return Origins.of(instance).equals(member);
     }
 
     private static Set<InstanceKey> keys(ClusterImage image, Predicate<Instance> condition) {

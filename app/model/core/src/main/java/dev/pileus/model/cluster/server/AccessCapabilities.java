@@ -16,6 +16,11 @@ public final class AccessCapabilities {
         return server.has("access_management");
     }
 
+    /// Returns whether a service outside the cluster may hold rights on single instances.
+    public boolean delegatesRights() {
+        return server.config().keySet().stream().anyMatch(key -> key.contains("openfga."));
+    }
+
     /// Returns whether a scriptlet can decide what each client sees.
     public boolean hasAuthorizationScriptlet() {
         return server.has("authorization_scriptlet");

@@ -118,6 +118,13 @@ public final class InstanceCapabilities {
         return isOurEngine();
     }
 
+    /// Returns whether the server can copy a running container, stop it cleanly and start it on
+    /// another member, and changes nothing in it. Incus 7 has the same request, but renames its
+    /// copy, which runs cloud-init again; it also stops a container by force after 30 seconds.
+    public boolean movesRunningContainers() {
+        return server.has("pileus_clean_move");
+    }
+
     /// Returns whether a missing local volume fails the move, instead of the start after it.
     public boolean checksVolumesBeforeMove() {
         return isOurEngine();

@@ -6,9 +6,13 @@ import dev.pileus.api.Server.ServerEnvironment.StorageDriver;
 import dev.pileus.api.StoragePool;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 
 /// The part of [Capabilities] about pools, volumes and buckets.
 public final class StorageCapabilities {
+    /// The drivers that send their own stream to a pool of the same driver.
+    public static final Set<String> STREAMING = Set.of("btrfs", "zfs", "ceph");
+
     private final Server server;
 
     StorageCapabilities(Server server) {
@@ -104,6 +108,25 @@ public final class StorageCapabilities {
 
     public boolean copiesVolumesBetweenMembers() {
         return server.has("cluster_internal_custom_volume_copy");
+    }
+
+    /// Returns whether files go to another member's pool of this driver with rsync, which splits
+    /// hard links and drops ACLs.
+    public boolean sendsWithRsync(String driver) {
+        return !isOurEngine() && !STREAMING.contains(driver);
+    }
+
+    /// Returns whether a refresh finds its changes as the difference to a snapshot, which the
+    /// client must have taken.
+    public boolean refreshesFromSnapshots() {
+        return !isOurEngine();
+    }
+
+    /// Returns whether a refresh fails, or sends everything again, if the disk has a snapshot that
+    /// has come from another member. The receiver does not recognize such a snapshot of btrfs as
+    /// one that it has, and keeps the data of the failed attempt in its pool.
+    public boolean failsAtReceivedSnapshots(StoragePool pool) {
+        return !isOurEngine() && pool.driver().equals("btrfs");
     }
 
     /// Returns whether a volume of a restricted project can be copied to another member.

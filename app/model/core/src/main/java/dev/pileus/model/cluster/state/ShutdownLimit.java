@@ -37,8 +37,15 @@ public record ShutdownLimit(InstanceKey instance, int seconds, boolean forces) {
         }
     }
 
-    /// Returns the limit for leaving a member, which is that of the server's own evacuation.
-    public static ShutdownLimit beforeForce(Instance instance) {
+    /// Returns the limit for leaving a member. Only a time that the user has set ends in force.
+    public static ShutdownLimit forMove(Instance instance) {
+        return instance.setting(KEY).isEmpty()
+                ? forDiskWork(instance)
+                : new ShutdownLimit(InstanceKey.of(instance), configured(instance), true);
+    }
+
+    /// Returns the limit of an ephemeral instance, whose disk is deleted when it stops.
+    public static ShutdownLimit beforeDeletion(Instance instance) {
         return new ShutdownLimit(InstanceKey.of(instance), configured(instance), true);
     }
 

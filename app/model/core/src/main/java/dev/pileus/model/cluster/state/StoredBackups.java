@@ -151,7 +151,7 @@ public record StoredBackups(Map<InstanceKey, Integer> counts, Map<InstanceKey, I
         /// Returns the instances that a restore must move, in case the query was refused.
         private static List<Instance> evacuated(List<Instance> instances) {
             return instances.stream()
-                    .filter(instance -> !instance.volatileKey(Instance.EVACUATE_ORIGIN).isEmpty())
+                    .filter(instance -> !Origins.of(instance).isEmpty())
                     .limit(MOST_INSTANCES)
                     .toList();
         }

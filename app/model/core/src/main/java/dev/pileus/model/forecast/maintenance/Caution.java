@@ -140,7 +140,8 @@ public sealed interface Caution {
         }
     }
 
-    /// With `RestoreMode#SKIP`, these evacuated instances stay on their current members.
+    /// Restore: these evacuated instances stay on their current members, with `RestoreMode#SKIP` or
+    /// because their local volumes cannot come back.
     record StayAway(List<InstanceKey> instances) implements Caution {
         public StayAway {
             instances = List.copyOf(instances);

@@ -8,6 +8,8 @@ import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Quorum.MemberCount;
 import dev.pileus.model.forecast.Quorum.QuorumForecast;
 import dev.pileus.model.forecast.ServerRules;
+import dev.pileus.model.forecast.move.MoveMark;
+import dev.pileus.model.forecast.move.PlannedMove;
 import dev.pileus.model.forecast.placement.ScriptletSetup;
 import dev.pileus.model.forecast.start.Hazard;
 import dev.pileus.model.forecast.start.StartRisk;
@@ -20,7 +22,7 @@ import java.util.SequencedMap;
 
 /// The predicted course of evacuating a member, computed from one reading of the cluster.
 ///
-/// @param instances the member's instances, in the order in which the server handles them
+/// @param instances the member's instances, in the order in which they are handled
 /// @param counts the instance counts of every member, in the server's order; an instance with
 ///   several possible targets is counted at the first, one with an unpredictable target nowhere
 public record EvacuationForecast(
@@ -33,8 +35,8 @@ public record EvacuationForecast(
         List<PlanStep> steps,
         List<Obstacle> obstacles,
         List<StartRisk> risks,
-        List<ReplicaMove> moves,
-        List<ShutdownLimit> shutdowns,
+        List<PlannedMove> moves,
+        List<ShutdownLimit> stops,
         List<StartRisk> sharing)
         implements MaintenanceForecast {
     public EvacuationForecast {
@@ -45,7 +47,7 @@ public record EvacuationForecast(
         obstacles = List.copyOf(obstacles);
         risks = List.copyOf(risks);
         moves = List.copyOf(moves);
-        shutdowns = List.copyOf(shutdowns);
+        stops = List.copyOf(stops);
         sharing = List.copyOf(sharing);
     }
 
@@ -59,9 +61,27 @@ public record EvacuationForecast(
     /// @param remote name of this cluster in the stock client, empty when it has none
     public static EvacuationForecast of(
             ClusterImage image, String member, EvacuationMode mode, String remote) {
+        return of(image, member, mode, remote, List.of());
+    }
+
+    /// Computes a forecast in which some instances stay stopped with their local volumes.
+    public static EvacuationForecast of(
+            ClusterImage image,
+            String member,
+            EvacuationMode mode,
+            String remote,
+            List<InstanceKey> staying) {
         var rules = ServerRules.of(image.server());
         var scriptlet = ScriptletSetup.saved(image);
-        return new EvacuationForecaster(image, member, mode, remote, rules, scriptlet).forecast();
+        return new EvacuationForecaster(
+                        MoveMark.withoutTemporary(image),
+                        member,
+                        mode,
+                        staying,
+                        remote,
+                        rules,
+                        scriptlet)
+                .forecast();
     }
 
     /// Computes what the server does in the automatic mode if the cluster had another scriptlet.
@@ -69,7 +89,7 @@ public record EvacuationForecast(
             ClusterImage image, String member, ScriptletSetup scriptlet) {
         var rules = ServerRules.of(image.server());
         return new EvacuationForecaster(
-                        image, member, EvacuationMode.AUTOMATIC, "", rules, scriptlet)
+                        image, member, EvacuationMode.AUTOMATIC, List.of(), "", rules, scriptlet)
                 .byServer();
     }
 

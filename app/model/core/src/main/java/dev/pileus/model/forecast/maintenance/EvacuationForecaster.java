@@ -3,6 +3,8 @@ package dev.pileus.model.forecast.maintenance;
 import dev.pileus.api.Instance;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.state.ApartRules;
+import dev.pileus.model.cluster.state.Origins;
 import dev.pileus.model.cluster.state.ShutdownLimit;
 import dev.pileus.model.forecast.Destination;
 import dev.pileus.model.forecast.EvacuationMode;
@@ -11,8 +13,8 @@ import dev.pileus.model.forecast.QuorumReader;
 import dev.pileus.model.forecast.ServerRules;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.forecast.UserImpact;
-import dev.pileus.model.forecast.maintenance.LeftoverInstances.Origins;
-import dev.pileus.model.forecast.placement.InstancePrediction;
+import dev.pileus.model.forecast.move.PlannedMove;
+import dev.pileus.model.forecast.placement.ActionRule.EvacuationAction;
 import dev.pileus.model.forecast.placement.ScriptedPlacement;
 import dev.pileus.model.forecast.placement.ScriptletSession;
 import dev.pileus.model.forecast.placement.ScriptletSetup;
@@ -30,40 +32,42 @@ record EvacuationForecaster(
         ClusterImage image,
         String member,
         EvacuationMode mode,
+        List<InstanceKey> staying,
         String remote,
         ServerRules rules,
         ScriptletSetup scriptlet) {
     /// Computes what the server does by itself.
     EvacuationForecast byServer() {
-        return forecast(simulatedByServer(), List.of(), false);
+        return forecast(List.of(), simulatedByServer(), List.of(), Optional.empty());
     }
 
-    /// Computes the evacuation that also keeps replicas apart. Under a placement scriptlet it only
-    /// warns, since the administrator's scriptlet chooses the targets.
+    /// Computes the console's own moves, and what the server does with the other instances.
     EvacuationForecast forecast() {
-        var byServer = simulatedByServer();
-        boolean hasReplicas =
-                Stream.concat(
-                                image.instancesOn(member).stream(),
-                                Origins.away(image, member).stream())
-                        .anyMatch(ReplicaStops::mayHaveRule);
-        var moves =
-                hasReplicas && !scriptlet.isSet()
-                        ? new ReplicaPlacement(image, member, rules).moves(byServer)
-                        : List.<ReplicaMove>of();
-        return forecast(moves.isEmpty() ? byServer : simulated(moves), moves, hasReplicas);
+        var instances = ProjectOrders.of(image.instancesOn(member)).getFirst();
+        var apart = ApartRules.of(image);
+        var targets = new MoveTargets(image, member, rules, apart);
+        var underScriptlet = scriptlet.isSet() ? simulatedByServer() : List.<InstanceForecast>of();
+        var choice = new EvacuationMoves(this, targets, underScriptlet);
+        var moves = ReplicaStops.inTurn(image, choice.of(instances), instances);
+        var own = new ArrayList<InstanceForecast>();
+        for (var move : moves) {
+            move.parts().forEach(part -> own.add(choice.forecast(move, part)));
+        }
+        var others = moves.isEmpty() && scriptlet.isSet() ? underScriptlet : simulated(moves);
+        return forecast(own, others, moves, Optional.of(new ReplicaSharing(image, apart, targets)));
     }
 
     private EvacuationForecast forecast(
-            List<InstanceForecast> simulated, List<ReplicaMove> moves, boolean checksReplicas) {
+            List<InstanceForecast> own,
+            List<InstanceForecast> others,
+            List<PlannedMove> moves,
+            Optional<ReplicaSharing> replicas) {
         var starts = new EvacuationStarts(image, member, rules);
-        var forecasts = starts.correct(simulated);
+        var forecasts = starts.correct(moves, own, others);
         var quorum = QuorumReader.forecast(image, member, rules.guardsVoters());
         var risks = new ArrayList<StartRisk>();
-        var sharing = List.<StartRisk>of();
-        if (checksReplicas) {
+        if (replicas.isPresent()) {
             risks.addAll(ReplicaStops.ofEvacuation(image, member, forecasts, moves));
-            sharing = new ReplicaPlacement(image, member, rules).sharing(forecasts, moves);
         }
         risks.addAll(starts.risks());
         return new EvacuationForecast(
@@ -74,18 +78,23 @@ record EvacuationForecaster(
                 quorum,
                 EvacuationCautions.of(this, forecasts, quorum),
                 steps(forecasts, moves),
-                new Obstacles(image, member, rules).toEvacuation(mode),
+                new Obstacles(image, member, rules).toEvacuation(mode, moves),
                 risks,
                 moves,
-                shutdowns(moves),
-                sharing);
+                stops(forecasts),
+                replicas.map(sharing -> sharing.risks(forecasts)).orElse(List.of()));
     }
 
-    private List<ShutdownLimit> shutdowns(List<ReplicaMove> moves) {
-        return moves.stream()
-                .flatMap(move -> image.instance(move.instance()).stream())
-                .filter(this::restarts)
-                .map(ShutdownLimit::beforeForce)
+    /// Returns the limits of the instances that the console shuts down in place. It leaves to the
+    /// server those that the user wants stopped in another way.
+    private List<ShutdownLimit> stops(List<InstanceForecast> forecasts) {
+        return forecasts.stream()
+                .filter(forecast -> forecast.meanwhile() == UserImpact.STOPPED_UNTIL_RESTORE)
+                .filter(forecast ->
+                        forecast.action() == EvacuationAction.STOP || forecast.action().moves())
+                .flatMap(forecast -> image.instance(forecast.key()).stream())
+                .filter(instance -> !instance.ephemeral())
+                .map(ShutdownLimit::forMove)
                 .toList();
     }
 
@@ -95,8 +104,16 @@ record EvacuationForecaster(
                 : simulated(List.of());
     }
 
-    private List<InstanceForecast> simulated(List<ReplicaMove> first) {
-        var instances = image.instancesOn(member);
+    /// Simulates the server's operation for the instances that these moves leave to it.
+    private List<InstanceForecast> simulated(List<PlannedMove> moves) {
+        var moved =
+                moves.stream()
+                        .flatMap(move -> move.instances().stream())
+                        .collect(Collectors.toSet());
+        var instances =
+                image.instancesOn(member).stream()
+                        .filter(instance -> !moved.contains(InstanceKey.of(instance)))
+                        .toList();
         var session =
                 scriptlet.isSet() && !instances.isEmpty()
                         ? Optional.of(new ScriptletSession(image, scriptlet))
@@ -108,7 +125,7 @@ record EvacuationForecaster(
                     session.map(one -> ScriptedPlacement.ofEvacuation(one, rules, member, atOnce));
             runs.add(
                     new EvacuationSimulation(image, member, mode, rules, scripted)
-                            .run(first, order));
+                            .run(moves, order));
         }
         return MergedForecasts.of(image, runs);
     }
@@ -152,7 +169,7 @@ record EvacuationForecaster(
                 .collect(Collectors.toMap(InstanceKey::of, Function.identity()));
     }
 
-    private List<PlanStep> steps(List<InstanceForecast> forecasts, List<ReplicaMove> moves) {
+    private List<PlanStep> steps(List<InstanceForecast> forecasts, List<PlannedMove> moves) {
         var commands = new StockCommands(image.server().product(), remote);
         var stops =
                 forecasts.stream()
@@ -165,31 +182,30 @@ record EvacuationForecaster(
         return Stream.concat(stops, Stream.of(evacuation(commands, moves))).toList();
     }
 
-    private boolean restarts(Instance moved) {
-        return moved.isUp() && !new InstancePrediction(image).migratesLive(moved, mode);
-    }
-
-    /// Returns the step of the evacuation, which begins with the plan's own moves.
-    private PlanStep evacuation(StockCommands commands, List<ReplicaMove> moves) {
+    /// Returns the step of the evacuation. Its commands begin with the moves that the stock
+    /// client's evacuation would not make, or not in this order.
+    private PlanStep evacuation(StockCommands commands, List<PlannedMove> moves) {
         var lines = new ArrayList<String>();
         for (var move : moves) {
-            var instance = image.instance(move.instance()).orElseThrow();
-            var name = instance.name();
-            var project = instance.project();
-            if (Origins.of(instance).isEmpty()) {
-                var origin = Instance.EVACUATE_ORIGIN + "=" + member;
-                lines.add(commands.of("config set", name, project, origin));
+            if (!move.volumes().isEmpty() || !move.services().isEmpty()) {
+                move.parts().forEach(part -> lines.addAll(origin(commands, part)));
+                lines.addAll(move.commands(commands));
             }
-            var carry = commands.move(move.instance(), move.target());
-            lines.addAll(
-                    restarts(instance)
-                            ? List.of(
-                                    commands.of("stop", name, project),
-                                    carry,
-                                    commands.of("start", name, project))
-                            : List.of(carry));
         }
         lines.add(commands.evacuate(member, mode));
         return new PlanStep(new PlanStep.Sentence.Evacuate(member, mode), String.join("\n", lines));
+    }
+
+    private List<String> origin(StockCommands commands, PlannedMove.Part part) {
+        var instance = part.instance();
+        return Stream.of(Instance.EVACUATE_ORIGIN, Origins.OWN_KEY)
+                .filter(key -> member.equals(part.keys().get(key)))
+                .map(key ->
+                        commands.of(
+                                "config set",
+                                instance.name(),
+                                instance.project(),
+                                key + "=" + member))
+                .toList();
     }
 }

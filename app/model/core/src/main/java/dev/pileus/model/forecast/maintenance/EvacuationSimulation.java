@@ -2,7 +2,6 @@ package dev.pileus.model.forecast.maintenance;
 
 import dev.pileus.api.Instance;
 import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.Destination;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Reason;
@@ -11,6 +10,7 @@ import dev.pileus.model.forecast.ServerRules.NoTargetRule;
 import dev.pileus.model.forecast.UserImpact;
 import dev.pileus.model.forecast.maintenance.EvacuationCautions.RefusedActions;
 import dev.pileus.model.forecast.maintenance.LeftoverInstances.AutoStart;
+import dev.pileus.model.forecast.move.PlannedMove;
 import dev.pileus.model.forecast.placement.ActionRule;
 import dev.pileus.model.forecast.placement.ActionRule.EvacuationAction;
 import dev.pileus.model.forecast.placement.PlacementForecast;
@@ -19,9 +19,7 @@ import dev.pileus.model.forecast.placement.PlacementPrediction;
 import dev.pileus.model.forecast.placement.ScriptedPlacement;
 import dev.pileus.model.forecast.placement.ScriptletVerdict;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /// Simulates an evacuation instance by instance, as the server performs it. Use it for one run
@@ -36,7 +34,7 @@ final class EvacuationSimulation {
     private final PlacementGroupFilter groups;
     private final boolean single;
     private final Optional<ScriptedPlacement> scripted;
-    private final Map<InstanceKey, String> ownTargets = new HashMap<>();
+
     private boolean failed;
     private boolean goesOn;
 
@@ -60,18 +58,16 @@ final class EvacuationSimulation {
         this.single = image.members().size() == 1;
     }
 
-    /// Simulates the plan's own moves, and then the server's handling of the other instances.
-    List<InstanceForecast> run(List<ReplicaMove> first, List<Instance> inServerOrder) {
-        var ordered = new ArrayList<Instance>();
-        for (var move : first) {
-            ownTargets.put(move.instance(), move.target());
-            ordered.add(image.instance(move.instance()).orElseThrow());
+    /// Simulates the server's handling of the instances that the plan's own moves leave to it.
+    List<InstanceForecast> run(List<PlannedMove> first, List<Instance> inServerOrder) {
+        for (var move : inServerOrder.isEmpty() ? List.<PlannedMove>of() : first) {
+            move.instances()
+                    .forEach(key ->
+                            placement.placeOn(
+                                    move.to(), image.instance(key).orElseThrow(), groups));
         }
-        inServerOrder.stream()
-                .filter(one -> !ownTargets.containsKey(InstanceKey.of(one)))
-                .forEach(ordered::add);
         var forecasts = new ArrayList<InstanceForecast>();
-        for (var instance : ordered) {
+        for (var instance : inServerOrder) {
             var forecast = forecast(instance, decide(instance));
             forecasts.add(isDeleted(instance, forecast) ? forecast.deleted() : forecast);
         }
@@ -143,10 +139,7 @@ final class EvacuationSimulation {
     }
 
     private PlacementPrediction prediction(Instance instance) {
-        var own = ownTargets.get(InstanceKey.of(instance));
-        if (own != null) {
-            return PlacementPrediction.unscripted(placement.placeOn(own, instance, groups));
-        }
+
         if (scripted.isPresent()) {
             var members = placement.eligibility(instance);
             return members.fitting().isEmpty() && rules.placesScriptedInTurn()

@@ -5,6 +5,7 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.forecast.Destination;
 import dev.pileus.model.forecast.ServerRules;
 import dev.pileus.model.forecast.UserImpact;
+import dev.pileus.model.forecast.move.PlannedMove;
 import dev.pileus.model.forecast.placement.PlacementForecast;
 import dev.pileus.model.forecast.start.ArrivalMode;
 import dev.pileus.model.forecast.start.StartForecast;
@@ -33,10 +34,28 @@ final class EvacuationStarts {
         placement = new PlacementForecast(image, member, rules);
     }
 
-    List<InstanceForecast> correct(List<InstanceForecast> inServerOrder) {
+    /// Returns the forecasts for all instances, those of the console's own moves first.
+    List<InstanceForecast> correct(
+            List<PlannedMove> moves, List<InstanceForecast> own, List<InstanceForecast> byServer) {
+        var prospects = new MoveProspects(starts, moves);
         var corrected = new ArrayList<InstanceForecast>();
-        for (var one : inServerOrder) {
-            corrected.add(correct(one, image.instance(one.key()).orElseThrow()));
+        for (var forecast : own) {
+            var result = forecast.with(prospects.impact(forecast.key(), forecast.meanwhile()));
+            corrected.add(
+                    prospects.stays(forecast.key())
+                            ? result.goingTo(new Destination.StaysHere())
+                            : result);
+        }
+        if (prospects.anyStays()) {
+            // The server's operation is not begun.
+            for (var forecast : byServer) {
+                var impact = forecast.running() ? UserImpact.LEFT_RUNNING : UserImpact.WAS_STOPPED;
+                corrected.add(forecast.goingTo(new Destination.NotReached()).with(impact));
+            }
+            return corrected;
+        }
+        for (var forecast : byServer) {
+            corrected.add(correct(forecast, image.instance(forecast.key()).orElseThrow()));
         }
         boolean fails = starts.risks().stream().anyMatch(StartRisk::isCertain);
         // No restore follows a failed evacuation.

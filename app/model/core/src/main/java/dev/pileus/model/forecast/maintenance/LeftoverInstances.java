@@ -5,6 +5,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.state.Origins;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -99,32 +100,6 @@ public record LeftoverInstances(
 
         private static boolean wasUp(Instance instance) {
             return instance.volatileKey(Instance.LAST_POWER).equals(RUNNING);
-        }
-    }
-
-    /// Reads the evacuation origin of instances: the member that they were evacuated from.
-    static final class Origins {
-        private Origins() {}
-
-        /// Returns the instance's origin; empty if it was not evacuated.
-        static String of(Instance instance) {
-            return instance.volatileKey(Instance.EVACUATE_ORIGIN);
-        }
-
-        /// Returns whether an instance was evacuated from a member and is not back on that member.
-        static boolean isAway(Instance instance) {
-            return !of(instance).isEmpty() && !of(instance).equals(instance.location());
-        }
-
-        /// Returns the instances that were evacuated from a member and are still elsewhere, in the
-        /// server's order.
-        static List<Instance> away(ClusterImage image, String member) {
-            var away =
-                    image.instances().stream()
-                            .filter(one -> of(one).equals(member))
-                            .filter(one -> !one.location().equals(member))
-                            .toList();
-            return ProjectOrders.of(away).getFirst();
         }
     }
 }

@@ -1,9 +1,12 @@
 package dev.pileus.model.forecast.maintenance;
 
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.state.ShutdownLimit;
+import dev.pileus.model.forecast.move.PlannedMove;
 import dev.pileus.model.forecast.start.StartRisk;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The predicted course of an evacuation or a restore, computed from one reading of the cluster.
@@ -24,14 +27,26 @@ public sealed interface MaintenanceForecast permits EvacuationForecast, RestoreF
     /// Returns why instances will not, or may not, run or serve on their targets.
     List<StartRisk> risks();
 
-    /// Returns what the console moves before the server's operation, in order.
-    default List<ReplicaMove> moves() {
+    /// Returns what the console moves itself, in order: before the server's evacuation, or after
+    /// its restore.
+    List<PlannedMove> moves();
+
+    /// Returns the limits of the instances that the console shuts down and leaves in place.
+    default List<ShutdownLimit> stops() {
         return List.of();
     }
 
-    /// Returns the limits of the [#moves] that restart their instance.
+    /// Returns the limits of all instances that the console shuts down.
     default List<ShutdownLimit> shutdowns() {
-        return List.of();
+        return Stream.concat(
+                        moves().stream().flatMap(move -> move.shutdowns().stream()),
+                        stops().stream())
+                .toList();
+    }
+
+    /// Returns the console's own move of an instance, if it has one.
+    default Optional<PlannedMove> move(InstanceKey instance) {
+        return moves().stream().filter(move -> move.part(instance).isPresent()).findFirst();
     }
 
     /// Returns the replicas that may meet in one member or failure domain despite the [#moves].

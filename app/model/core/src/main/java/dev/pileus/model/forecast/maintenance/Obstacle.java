@@ -51,6 +51,9 @@ public sealed interface Obstacle {
     /// The member is being evacuated or restored right now.
     record Underway(String member) implements Obstacle {}
 
+    /// A console is moving an instance from or to the member, or has died on another computer.
+    record MoveUnderway(InstanceKey instance, String owner) implements Obstacle {}
+
     /// Another member is being evacuated, and this server allows only one evacuation at a time.
     record AnotherEvacuation(String member) implements Obstacle {}
 

@@ -14,15 +14,18 @@ import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.ServerRules;
 import dev.pileus.model.forecast.VoterGuard;
+import dev.pileus.model.forecast.move.MoveMark;
+import dev.pileus.model.forecast.move.PlannedMove;
 import dev.pileus.model.forecast.placement.ActionRule;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Finds the reasons why a plan cannot run: requests that the server would reject at once, and
 /// requests that would harm it.
 record Obstacles(ClusterImage image, String member, ServerRules rules) {
-    List<Obstacle> toEvacuation(EvacuationMode mode) {
+    List<Obstacle> toEvacuation(EvacuationMode mode, List<PlannedMove> moves) {
         var obstacles = common();
         image.member(member).ifPresent(one -> againstEvacuating(one, obstacles));
         modes(mode, obstacles);
@@ -35,7 +38,15 @@ record Obstacles(ClusterImage image, String member, ServerRules rules) {
                 obstacles.add(new Obstacle.VoterNeeded(Quorum.of(image)));
             }
         }
-        crashes(image.instancesOn(member).stream(), obstacles);
+        var moved =
+                moves.stream()
+                        .flatMap(move -> move.instances().stream())
+                        .collect(Collectors.toSet());
+        crashes(
+                image.instancesOn(member).stream()
+                        .filter(one -> !moved.contains(InstanceKey.of(one))),
+                obstacles);
+        moving(obstacles);
         return obstacles;
     }
 
@@ -61,10 +72,14 @@ record Obstacles(ClusterImage image, String member, ServerRules rules) {
 
     /// Returns the reasons why the member cannot be restored.
     ///
-    /// @param away instances that would come back
-    List<Obstacle> toRestore(RestoreMode mode, List<Instance> away) {
+    /// @param away the instances that the server would bring back
+    List<Obstacle> toRestore(RestoreMode mode, List<Instance> away, List<PlannedMove> moves) {
         var obstacles = common();
         image.member(member).ifPresent(one -> againstRestoring(one, obstacles));
+        if (!moves.isEmpty()) {
+            obstacles.remove(new Obstacle.NotEvacuated(member));
+        }
+        moving(obstacles);
         if (!rules.restoreModes().contains(mode)) {
             obstacles.add(new Obstacle.RestoreModeNotOffered(mode));
         }
@@ -82,6 +97,16 @@ record Obstacles(ClusterImage image, String member, ServerRules rules) {
         } else if (!member.condition().inMaintenance() && !member.isSilent()) {
             obstacles.add(new Obstacle.NotEvacuated(member.name()));
         }
+    }
+
+    /// Adds a move from or to the member that another run is making. An abandoned one is finished
+    /// when the plan runs.
+    private void moving(List<Obstacle> obstacles) {
+        MoveMark.all(image.instances()).stream()
+                .filter(mark -> mark.concerns(member) && !mark.isAbandoned(image.takenAt()))
+                .findFirst()
+                .ifPresent(mark ->
+                        obstacles.add(new Obstacle.MoveUnderway(mark.instance(), mark.owner())));
     }
 
     private void crashes(Stream<Instance> instances, List<Obstacle> obstacles) {

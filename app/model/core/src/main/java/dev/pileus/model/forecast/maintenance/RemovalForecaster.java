@@ -6,6 +6,7 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.UnreadPart.Part;
+import dev.pileus.model.cluster.ties.AttachedVolume;
 import dev.pileus.model.forecast.Destination;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.EvacuationMode;
@@ -15,6 +16,8 @@ import dev.pileus.model.forecast.ServerRules;
 import dev.pileus.model.forecast.VoterGuard;
 import dev.pileus.model.forecast.placement.InstancePrediction;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +43,9 @@ record RemovalForecaster(ClusterImage image, String member) {
         if (obstacles.isEmpty()) {
             evacuation.ifPresent(forecast -> obstacles.addAll(forecast.obstacles()));
         }
-        var data = MemberData.of(image, member, volumes);
+        var data =
+                MemberData.of(
+                        image, member, volumes.map(pools -> withoutCarried(pools, evacuation)));
         var dependencies =
                 answers && obstacles.isEmpty()
                         ? new RemovalConditions(image, member, volumes.orElse(Map.of())).unmet(data)
@@ -57,6 +62,24 @@ record RemovalForecaster(ClusterImage image, String member) {
                 new RemovalForecast.Votes(Quorum.of(image), roles.afterwards(), successor()),
                 obstacles,
                 dependencies);
+    }
+
+    /// Omits the volumes that the evacuation takes along with their instances.
+    private Map<String, List<StorageVolume>> withoutCarried(
+            Map<String, List<StorageVolume>> pools, Optional<EvacuationForecast> evacuation) {
+        var carried = new HashSet<AttachedVolume>();
+        evacuation.ifPresent(
+                forecast -> forecast.moves().forEach(move -> carried.addAll(move.attached())));
+        var others = new LinkedHashMap<>(pools);
+        others.replaceAll((pool, volumes) ->
+                volumes.stream()
+                        .filter(volume ->
+                                !volume.location().equals(member)
+                                        || !carried.contains(
+                                                new AttachedVolume(
+                                                        pool, volume.project(), volume.name())))
+                        .toList());
+        return others;
     }
 
     private Optional<String> successor() {

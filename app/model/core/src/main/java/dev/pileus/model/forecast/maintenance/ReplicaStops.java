@@ -10,12 +10,14 @@ import dev.pileus.model.cluster.state.ApartRules.Rule;
 import dev.pileus.model.cluster.state.PlacementGroups;
 import dev.pileus.model.forecast.UserImpact;
 import dev.pileus.model.forecast.maintenance.RestoreForecast.ReturnForecast;
+import dev.pileus.model.forecast.move.PlannedMove;
 import dev.pileus.model.forecast.start.Hazard;
 import dev.pileus.model.forecast.start.StartRisk;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -88,8 +90,42 @@ public record ReplicaStops(Rule rule, List<InstanceKey> stopping, List<Instance>
                 || !instance.setting(PlacementGroups.KEY).isEmpty();
     }
 
-    private static List<InstanceKey> awaited(List<ReplicaMove> moves) {
-        return moves.stream().filter(ReplicaMove::awaited).map(ReplicaMove::instance).toList();
+    /// Returns the moves with their rules. A move is awaited if a further replica stops after it.
+    ///
+    /// @param stopping all instances that the plan moves or stops
+    static List<PlannedMove> inTurn(
+            ClusterImage image, List<PlannedMove> moves, List<Instance> stopping) {
+        var later = new ArrayList<>(stopping);
+        later.removeIf(instance -> !instance.isUp() || !mayHaveRule(instance));
+        if (later.isEmpty()) {
+            return moves;
+        }
+        var apart = ApartRules.of(image);
+        var ordered = new ArrayList<PlannedMove>();
+        for (var move : moves) {
+            var own =
+                    later.stream()
+                            .filter(one -> move.part(InstanceKey.of(one)).isPresent())
+                            .toList();
+            later.removeAll(own);
+            var rules = own.stream().flatMap(one -> apart.rules(one).stream()).toList();
+            // Replicas that share a volume stop together.
+            boolean together = Set.copyOf(rules).size() < rules.size();
+            boolean followed =
+                    later.stream().anyMatch(one -> !Collections.disjoint(apart.rules(one), rules));
+            ordered.add(
+                    move.ofReplicas(
+                            rules.stream().map(Rule::title).distinct().toList(),
+                            followed && !together));
+        }
+        return ordered;
+    }
+
+    private static List<InstanceKey> awaited(List<PlannedMove> moves) {
+        return moves.stream()
+                .filter(PlannedMove::awaited)
+                .flatMap(move -> move.instances().stream())
+                .toList();
     }
 
     /// Returns the instances that an evacuation interrupts.
@@ -118,13 +154,16 @@ public record ReplicaStops(Rule rule, List<InstanceKey> stopping, List<Instance>
             ClusterImage image,
             String member,
             List<InstanceForecast> instances,
-            List<ReplicaMove> moves) {
+            List<PlannedMove> moves) {
         return risks(image, member, of(image, leaving(instances), awaited(moves), List.of()));
     }
 
     static List<StartRisk> ofRestore(
-            ClusterImage image, String member, List<ReturnForecast> instances) {
-        return risks(image, member, of(image, returning(instances), List.of(), List.of()));
+            ClusterImage image,
+            String member,
+            List<ReturnForecast> instances,
+            List<PlannedMove> moves) {
+        return risks(image, member, of(image, returning(instances), awaited(moves), List.of()));
     }
 
     /// Returns a risk for each service that may be interrupted, and for each replica that an

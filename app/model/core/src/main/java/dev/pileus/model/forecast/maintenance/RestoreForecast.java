@@ -6,6 +6,8 @@ import dev.pileus.model.forecast.Quorum.MemberCount;
 import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.ServerRules;
 import dev.pileus.model.forecast.UserImpact;
+import dev.pileus.model.forecast.move.MoveMark;
+import dev.pileus.model.forecast.move.PlannedMove;
 import dev.pileus.model.forecast.start.StartRisk;
 import java.util.List;
 
@@ -22,7 +24,8 @@ public record RestoreForecast(
         List<Caution> cautions,
         List<PlanStep> steps,
         List<Obstacle> obstacles,
-        List<StartRisk> risks)
+        List<StartRisk> risks,
+        List<PlannedMove> moves)
         implements MaintenanceForecast {
     public RestoreForecast {
         returning = List.copyOf(returning);
@@ -32,6 +35,7 @@ public record RestoreForecast(
         steps = List.copyOf(steps);
         obstacles = List.copyOf(obstacles);
         risks = List.copyOf(risks);
+        moves = List.copyOf(moves);
     }
 
     /// Computes a forecast whose stock client commands name no remote.
@@ -45,7 +49,8 @@ public record RestoreForecast(
     public static RestoreForecast of(
             ClusterImage image, String member, RestoreMode mode, String remote) {
         var rules = ServerRules.of(image.server());
-        return new RestoreForecaster(image, member, mode, remote, rules).forecast();
+        return new RestoreForecaster(MoveMark.withoutTemporary(image), member, mode, remote, rules)
+                .forecast();
     }
 
     /// Returns the restore modes that the server supports, the default first.

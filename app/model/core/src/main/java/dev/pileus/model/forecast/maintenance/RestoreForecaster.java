@@ -5,6 +5,8 @@ import dev.pileus.api.StatusCode;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.state.Origins;
+import dev.pileus.model.cluster.ties.VolumeGroup;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Quorum.MemberCount;
@@ -13,15 +15,19 @@ import dev.pileus.model.forecast.ServerRules;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.forecast.UserImpact;
 import dev.pileus.model.forecast.maintenance.LeftoverInstances.AutoStart;
-import dev.pileus.model.forecast.maintenance.LeftoverInstances.Origins;
 import dev.pileus.model.forecast.maintenance.RestoreForecast.ReturnForecast;
+import dev.pileus.model.forecast.move.MoveRules;
+import dev.pileus.model.forecast.move.PlannedMove;
 import dev.pileus.model.forecast.placement.ActionRule;
 import dev.pileus.model.forecast.placement.ActionRule.EvacuationAction;
+import dev.pileus.model.forecast.placement.InstancePrediction;
 import dev.pileus.model.forecast.start.ArrivalMode;
 import dev.pileus.model.forecast.start.StartForecast;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,27 +36,103 @@ import java.util.stream.Stream;
 record RestoreForecaster(
         ClusterImage image, String member, RestoreMode mode, String remote, ServerRules rules) {
     RestoreForecast forecast() {
-        var away = Origins.away(image, member);
+        var away = inServerOrder(Origins.away(image.instances(), member).stream());
         boolean skips = mode == RestoreMode.SKIP;
+        var moves = skips ? List.<PlannedMove>of() : ReplicaStops.inTurn(image, moves(away), away);
+        // An online member only gets back what an interrupted restore has left away.
+        boolean byServer = image.isInMaintenance(member) || moves.isEmpty();
         var starts = new StartForecast(image);
-        var starting = skips ? List.<Instance>of() : starting();
+        var starting = skips || !byServer ? List.<Instance>of() : starting();
         starting.forEach(one -> starts.add(one, List.of(member), ArrivalMode.STARTED));
-        var returning =
-                skips
-                        ? List.<ReturnForecast>of()
-                        : away.stream().map(one -> returning(one, starts)).toList();
-        var risks = new ArrayList<>(ReplicaStops.ofRestore(image, member, returning));
+        var moved =
+                moves.stream()
+                        .flatMap(move -> move.instances().stream())
+                        .collect(Collectors.toSet());
+        var returning = new ArrayList<ReturnForecast>();
+        var staying = new ArrayList<Instance>();
+        for (var instance : away) {
+            if (moved.contains(InstanceKey.of(instance))) {
+                continue;
+            }
+            if (!skips && byServer && Origins.isKnownToServer(instance)) {
+                returning.add(returning(instance, starts));
+            } else {
+                staying.add(instance);
+            }
+        }
+        var prospects = new MoveProspects(starts, moves);
+        moves.forEach(move -> returning.addAll(returning(move, prospects)));
+        var risks = new ArrayList<>(ReplicaStops.ofRestore(image, member, returning, moves));
         risks.addAll(starts.risks());
+        var others = away.stream().filter(one -> !moved.contains(InstanceKey.of(one))).toList();
         return new RestoreForecast(
                 member,
                 mode,
                 returning,
                 starting.stream().map(InstanceKey::of).toList(),
                 counts(returning),
-                cautions(away),
-                List.of(step()),
-                new Obstacles(image, member, rules).toRestore(mode, away),
-                risks);
+                cautions(away, staying),
+                byServer ? List.of(step(moves)) : List.of(),
+                new Obstacles(image, member, rules).toRestore(mode, others, moves),
+                risks,
+                moves);
+    }
+
+    private List<PlannedMove> moves(List<Instance> away) {
+        var planning = new MoveRules(image, MoveRules.Occasion.RESTORE, EvacuationMode.AUTOMATIC);
+        var moves = new ArrayList<PlannedMove>();
+        var moving = new HashSet<InstanceKey>();
+        for (var instance : away) {
+            if (!moving.contains(InstanceKey.of(instance))) {
+                group(instance)
+                        .ifPresent(group -> {
+                            moving.addAll(group.keys());
+                            moves.add(
+                                    planning.plan(
+                                            group,
+                                            member,
+                                            this::isLive,
+                                            one -> stopped(one) == UserImpact.STARTS_THERE));
+                        });
+            }
+        }
+        return moves;
+    }
+
+    /// Returns what comes back with an instance; empty if the console cannot move it. One that has
+    /// left without its volumes returns to them.
+    private Optional<VolumeGroup> group(Instance instance) {
+        var group = VolumeGroup.of(image, instance);
+        if (group.takenOn(member, image.definitions()).isEmpty()
+                && group.instances().stream().allMatch(this::canReturn)) {
+            return Optional.of(group);
+        }
+        return Optional.of(VolumeGroup.alone(instance))
+                .filter(_ -> Origins.isKnownToServer(instance) && canReturn(instance));
+    }
+
+    private boolean canReturn(Instance instance) {
+        return Origins.of(instance).equals(member)
+                && !(instance.ephemeral() && instance.isUp())
+                && instance.statusCode() != StatusCode.ERROR
+                && !isOffline(instance.location())
+                && !isRefused(instance);
+    }
+
+    private boolean isLive(Instance instance) {
+        return new InstancePrediction(image).migratesLive(instance, EvacuationMode.AUTOMATIC);
+    }
+
+    private static List<ReturnForecast> returning(PlannedMove move, MoveProspects prospects) {
+        return move.parts().stream()
+                .map(part ->
+                        new ReturnForecast(
+                                part.instance().project(),
+                                part.instance().name(),
+                                part.up(),
+                                move.from(),
+                                prospects.impact(part.instance(), part.impact())))
+                .toList();
     }
 
     private static List<Instance> inServerOrder(Stream<Instance> instances) {
@@ -61,10 +143,7 @@ record RestoreForecaster(
     /// the mode of the evacuation.
     private ReturnForecast returning(Instance instance, StartForecast starts) {
         boolean up = instance.isUp();
-        var rule = new ActionRule(image);
-        var action = rule.decide(instance, EvacuationMode.AUTOMATIC).action();
-        var running =
-                action == EvacuationAction.LIVE_MIGRATE ? UserImpact.STAYS_UP : UserImpact.RESTARTS;
+        var running = isLive(instance) ? UserImpact.STAYS_UP : UserImpact.RESTARTS;
         var planned = up ? running : stopped(instance);
         var prospect = starts.add(instance, List.of(member), ArrivalMode.of(planned));
         // The console starts again what a failed restore has stopped on its current member.
@@ -103,11 +182,10 @@ record RestoreForecaster(
                 .toList();
     }
 
-    private List<Caution> cautions(List<Instance> away) {
+    private List<Caution> cautions(List<Instance> away, List<Instance> staying) {
         var cautions = new ArrayList<Caution>();
-        if (mode == RestoreMode.SKIP) {
-            addUnlessEmpty(cautions, away, Caution.StayAway::new);
-        } else {
+        addUnlessEmpty(cautions, staying, Caution.StayAway::new);
+        if (mode != RestoreMode.SKIP) {
             holders(away, cautions);
             var unlisted = image.instances().stream().filter(this::hasUnknownOrigin);
             addUnlessEmpty(
@@ -176,9 +254,17 @@ record RestoreForecaster(
         return image.member(name).filter(MemberImage::isSilent).isPresent();
     }
 
-    private PlanStep step() {
-        return new PlanStep(
-                new PlanStep.Sentence.Restore(member, mode),
-                new StockCommands(image.server().product(), remote).restore(member, mode));
+    /// Returns the server's step. Its commands end with the moves that the stock client's restore
+    /// would not make.
+    private PlanStep step(List<PlannedMove> moves) {
+        var commands = new StockCommands(image.server().product(), remote);
+        var lines = new ArrayList<>(List.of(commands.restore(member, mode)));
+        moves.stream()
+                .filter(move ->
+                        image.instance(move.instances().getFirst())
+                                .filter(Origins::isKnownToServer)
+                                .isEmpty())
+                .forEach(move -> lines.addAll(move.commands(commands)));
+        return new PlanStep(new PlanStep.Sentence.Restore(member, mode), String.join("\n", lines));
     }
 }

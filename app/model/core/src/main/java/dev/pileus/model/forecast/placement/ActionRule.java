@@ -7,9 +7,11 @@ import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.server.Capabilities;
+import dev.pileus.model.cluster.ties.AttachedVolume;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Reason;
 import dev.pileus.model.forecast.ServerRules;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +47,27 @@ public record ActionRule(
 
     public record Decision(EvacuationAction action, Reason why) {}
 
+    /// Returns the server's own decision.
     public Decision decide(Instance instance, EvacuationMode mode) {
+        return decide(instance, mode, instance.expandedDevices());
+    }
+
+    /// Returns the decision for a move that takes the instance's local volumes along.
+    public Decision decideWithVolumes(Instance instance, EvacuationMode mode) {
+        return decide(instance, mode, withoutOwnVolumes(instance));
+    }
+
+    /// Returns the devices of an instance, except for the volumes that can go with it.
+    Map<String, Map<String, String>> withoutOwnVolumes(Instance instance) {
+        var devices = new HashMap<>(instance.expandedDevices());
+        devices.values().removeIf(AttachedVolume::isDependent);
+        devices.keySet()
+                .removeAll(AttachedVolume.movable(instance, definitions, capabilities).keySet());
+        return devices;
+    }
+
+    private Decision decide(
+            Instance instance, EvacuationMode mode, Map<String, Map<String, String>> devices) {
         if (mode != EvacuationMode.AUTOMATIC) {
             return new Decision(possible(instance, mode.word()), new Reason.RequestedMode(mode));
         }
@@ -53,7 +75,7 @@ public record ActionRule(
             var setting = instance.setting(Instance.EVACUATE);
             return new Decision(possible(instance, setting), new Reason.OwnSetting(setting));
         }
-        var tie = firstTie(instance);
+        var tie = ties(instance, devices).findFirst();
         if (tie.isPresent()) {
             return new Decision(EvacuationAction.STOP, tie.get());
         }

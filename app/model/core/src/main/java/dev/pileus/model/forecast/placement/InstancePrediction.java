@@ -1,6 +1,5 @@
 package dev.pileus.model.forecast.placement;
 
-import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
@@ -8,7 +7,6 @@ import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.ties.RootDisks;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Reason;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,7 +23,7 @@ public final class InstancePrediction {
     /// Returns the device or setting that keeps an instance from leaving its member, e.g. in an
     /// evacuation; empty if it can migrate.
     public Optional<Reason> hindrance(Instance instance) {
-        var decision = evacuation.decide(instance, EvacuationMode.AUTOMATIC);
+        var decision = evacuation.decideWithVolumes(instance, EvacuationMode.AUTOMATIC);
         return decision.action().moves() ? Optional.empty() : Optional.of(decision.why());
     }
 
@@ -48,12 +46,9 @@ public final class InstancePrediction {
         return evacuation.firstTie(instance).isPresent();
     }
 
-    /// Returns the devices that a move leaves on the instance's member, sorted by name. Omits
-    /// volumes attached with `dependent=true`, which the server migrates with the instance.
+    /// Returns the devices that a move leaves on the instance's member, sorted by name.
     public List<Reason> devicesLeftBehind(Instance instance) {
-        var devices = new HashMap<>(instance.expandedDevices());
-        devices.values().removeIf(device -> Flags.isOn(device.getOrDefault("dependent", "")));
-        return evacuation.ties(instance, devices).toList();
+        return evacuation.ties(instance, evacuation.withoutOwnVolumes(instance)).toList();
     }
 
     /// Returns the instances on an unreachable member that can be moved off it because their root

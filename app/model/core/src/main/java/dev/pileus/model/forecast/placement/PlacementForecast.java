@@ -190,12 +190,11 @@ public final class PlacementForecast {
     }
 
     /// Counts an instance that the plan itself moves to an eligible member.
-    public Destination placeOn(String target, Instance instance, PlacementGroupFilter groups) {
+    public void placeOn(String target, Instance instance, PlacementGroupFilter groups) {
         groups.count(instance, target);
         var only =
                 others.stream().filter(one -> one.name().equals(target)).map(MemberImage::member);
         place(new Eligibility(only.toList(), List.of()));
-        return new Destination.MovesTo(target);
     }
 
     private Destination place(Eligibility members) {

@@ -40,14 +40,14 @@ public final class PlacementGroupFilter {
 
     /// Returns whether the instance has a group whose choice cannot be predicted: its rule is not
     /// known, or it gathers on the fullest member and several are as full.
-    boolean isUnpredictable(Instance instance) {
+    public boolean isUnpredictable(Instance instance) {
         return group(instance).isPresent()
                 && rule(instance)
                         .filter(rule -> rule.spreads() || fullest(peers(instance)).size() <= 1)
                         .isEmpty();
     }
 
-    void count(Instance instance, String member) {
+    public void count(Instance instance, String member) {
         group(instance)
                 .ifPresent(name ->
                         counts.computeIfAbsent(name, _ -> new HashMap<>())
@@ -55,7 +55,7 @@ public final class PlacementGroupFilter {
     }
 
     /// Returns the candidates that the instance's group allows; all if no rule is known.
-    List<String> allowed(Instance instance, List<String> candidates) {
+    public List<String> allowed(Instance instance, List<String> candidates) {
         return rule(instance)
                 .map(rule -> allowed(rule, peers(instance), candidates))
                 .orElse(candidates);

@@ -2,6 +2,7 @@ package dev.pileus.model.forecast.start;
 
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
+import dev.pileus.model.cluster.state.Origins;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -26,7 +27,7 @@ record Arrival(Instance instance, String target, ArrivalMode mode, List<Device> 
 
     /// Returns whether the instance has run on the target, as its own member or its origin.
     boolean isHome() {
-        return !moves() || target.equals(instance.volatileKey(Instance.EVACUATE_ORIGIN));
+        return !moves() || target.equals(Origins.of(instance));
     }
 
     boolean runs() {

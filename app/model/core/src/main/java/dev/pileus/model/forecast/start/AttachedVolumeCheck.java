@@ -2,6 +2,7 @@ package dev.pileus.model.forecast.start;
 
 import dev.pileus.api.StoragePool;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.ties.AttachedVolume;
 import dev.pileus.model.cluster.ties.LocalVolume;
 import dev.pileus.model.forecast.start.Arrival.Device;
 import dev.pileus.model.forecast.start.StartRisk.Cause;
@@ -16,10 +17,15 @@ import java.util.stream.Stream;
 final class AttachedVolumeCheck implements StartCheck {
 
     private final ClusterImage image;
+    private final Set<AttachedVolume> carried;
     private final Map<String, Set<LocalVolume>> byPool = new HashMap<>();
 
-    AttachedVolumeCheck(ClusterImage image) {
+    /// Creates the check.
+    ///
+    /// @param carried the volumes that go with their instances
+    AttachedVolumeCheck(ClusterImage image, Set<AttachedVolume> carried) {
         this.image = image;
+        this.carried = carried;
     }
 
     @Override
@@ -46,6 +52,8 @@ final class AttachedVolumeCheck implements StartCheck {
                 image.definitions().home(arrival.instance().project(), "features.storage.volumes");
         return image.definitions()
                 .pool(disk.get("pool"))
+                .filter(pool ->
+                        !carried.contains(new AttachedVolume(pool.name(), project, volume(disk))))
                 .filter(pool -> !image.capabilities().storage().isShared(pool))
                 .flatMap(pool ->
                         volumes(pool)

@@ -55,9 +55,9 @@ public enum Hazard {
     REPLICAS_UNPROVEN("replicas.unproven"),
     PLACEMENT_GROUP("services.placementGroup");
 
-    /// The faults that Health reports. A plan that is certain to meet one is refused.
+    /// A plan that is certain to meet one of these faults is refused.
     static final Set<Hazard> FINDINGS =
-            Set.of(BACKUPS, NETWORK, POOL, SOURCE_POOL, UNTRUSTED, NO_WAY_BACK);
+            Set.of(BACKUPS, MISSING_VOLUME, NETWORK, POOL, SOURCE_POOL, UNTRUSTED, NO_WAY_BACK);
 
     private final String textKey;
 

@@ -5,7 +5,9 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.state.Availability;
 import dev.pileus.model.cluster.state.MemberCertificates;
+import dev.pileus.model.cluster.ties.AttachedVolume;
 import dev.pileus.model.forecast.UserImpact;
+import dev.pileus.model.forecast.move.PlannedMove;
 import dev.pileus.model.forecast.start.StartRisk.Cause;
 import dev.pileus.model.forecast.start.StartRisk.Stage;
 import java.util.ArrayList;
@@ -13,6 +15,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +29,7 @@ public final class StartForecast {
     private final List<StartCheck> checks;
     private final Residents placed;
     private final Neighbours neighbours;
+    private final Set<AttachedVolume> carried = new HashSet<>();
     private final Map<String, Integer> counts = new HashMap<>();
     private final Map<Found, List<InstanceKey>> found = new LinkedHashMap<>();
 
@@ -71,7 +75,7 @@ public final class StartForecast {
                 List.of(
                         new PoolStatusCheck(availability),
                         new PoolRoomCheck(image, residents),
-                        new AttachedVolumeCheck(image),
+                        new AttachedVolumeCheck(image, carried),
                         new DepartureCheck(
                                 image, availability, MemberCertificates.untrusted(image), lasting),
                         new ProjectGroupCheck(image),
@@ -88,6 +92,43 @@ public final class StartForecast {
                         new FreeMemoryCheck(new MemoryEstimate(image, residents)));
     }
 
+    /// Checks the instances of a move, which bring their local volumes along, and returns the worst
+    /// prospect.
+    public Prospect add(PlannedMove move) {
+        carried.addAll(move.attached());
+        return arrivals(move)
+                .map(arrival -> add(arrival.instance(), List.of(move.to()), arrival.mode()))
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
+    /// Returns what [#add(PlannedMove)] would, and counts nothing on the target.
+    public Prospect probe(PlannedMove move) {
+        carried.addAll(move.attached());
+        var worst =
+                arrivals(move)
+                        .flatMap(arrival -> causes(arrival, applying(arrival)).stream())
+                        .map(StartForecast::prospect)
+                        .max(Comparator.naturalOrder());
+        move.attached().forEach(carried::remove);
+        return worst.orElse(Prospect.SUCCEEDS);
+    }
+
+    private Stream<Arrival> arrivals(PlannedMove move) {
+        return move.parts().stream()
+                .map(part ->
+                        new Arrival(
+                                image.instance(part.instance()).orElseThrow(),
+                                move.to(),
+                                ArrivalMode.of(part.impact())));
+    }
+
+    private List<StartCheck> applying(Arrival arrival) {
+        return checks.stream()
+                .filter(check -> (arrival.runs() || check.coversCopy()) && check.concerns(arrival))
+                .toList();
+    }
+
     /// Checks an instance on each of its possible targets, and counts it on the one with the fewest
     /// instances, which servers prefer.
     public Prospect add(Instance instance, List<String> targets, ArrivalMode mode) {
@@ -97,11 +138,7 @@ public final class StartForecast {
             return Prospect.SUCCEEDS;
         }
         var expected = new Arrival(instance, likeliest.get(), mode);
-        var applying =
-                checks.stream()
-                        .filter(check ->
-                                (expected.runs() || check.coversCopy()) && check.concerns(expected))
-                        .toList();
+        var applying = applying(expected);
         var causes = new LinkedHashMap<Cause, List<String>>();
         var prospects = EnumSet.noneOf(Prospect.class);
         for (var target : targets) {

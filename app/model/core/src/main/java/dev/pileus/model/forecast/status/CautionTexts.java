@@ -184,6 +184,8 @@ public final class CautionTexts {
             case Obstacle.NotEvacuated(var member) ->
                     Phrase.of("plan.obstacle.notEvacuated", member);
             case Obstacle.Underway(var member) -> Phrase.of("plan.obstacle.underway", member);
+            case Obstacle.MoveUnderway(var instance, var owner) ->
+                    Phrase.of("move.underway", instance.title(), owner);
             case Obstacle.AnotherEvacuation(var member) ->
                     Phrase.of("plan.obstacle.another", member);
             case Obstacle.EvacuationModeNotOffered(var mode) ->

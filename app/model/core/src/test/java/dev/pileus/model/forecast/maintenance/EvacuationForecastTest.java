@@ -55,14 +55,14 @@ class EvacuationForecastTest {
 
     @ParameterizedTest
     @CsvSource({
-        "INCUS_6_0_4, boot.autostart, true, STARTS_THERE",
+        "INCUS_6_0_4, boot.autostart, true, WAS_STOPPED",
         "INCUS_6_0_4, boot.autostart, false, WAS_STOPPED",
         "INCUS_6_0_4, volatile.last_state.power, RUNNING, STARTS_THERE",
         "INCUS_6_0_4, volatile.last_state.power, STOPPED, WAS_STOPPED",
-        "LXD_6_9, boot.autostart, true, STARTS_THERE",
+        "LXD_6_9, boot.autostart, true, WAS_STOPPED",
         "LXD_5_0, boot.autostart, true, WAS_STOPPED"
     })
-    void stoppedInstancesMayStart(
+    void startsOnlyWhatAServerHadStopped(
             Software software, String key, String value, UserImpact expected) {
         var scene = Scene.of(software, "m1", "m2", "m3").add(stopped("a").with(key, value));
 
@@ -111,17 +111,17 @@ class EvacuationForecastTest {
                         Map.of(
                                 "a1", UserImpact.RESTARTS,
                                 "a2", UserImpact.STOPPED_BY_FAILURE,
-                                "a3", UserImpact.STOPPED_BY_FAILURE,
+                                "a3", UserImpact.RESTARTS,
                                 "a4", UserImpact.STOPPED_BY_FAILURE,
                                 "a5", UserImpact.WAS_STOPPED));
-        assertThat(plan.forecast(key("a3")).map(InstanceForecast::destination))
+        assertThat(plan.forecast(key("a4")).map(InstanceForecast::destination))
                 .contains(new Destination.NotReached());
         assertThat(plan.cautions())
                 .contains(
                         new Caution.NoTarget(
                                 List.of(key("a2")),
                                 NoTargetRule.FAILS,
-                                List.of(key("a2"), key("a3"), key("a4"))));
+                                List.of(key("a2"), key("a4"))));
         assertThat(plan.canRun()).isTrue();
     }
 
@@ -172,7 +172,7 @@ class EvacuationForecastTest {
         var scene =
                 Scene.of(Software.LXD_6_9, "m1", "m2", "m3")
                         .add(running("a").with("cluster.evacuate", "live-migrate"))
-                        .running("m1", "b");
+                        .add(running("b").with("cluster.evacuate", "stop"));
 
         assertThat(meanwhile(plan(scene)))
                 .isEqualTo(Map.of("a", UserImpact.LEFT_RUNNING, "b", UserImpact.LEFT_RUNNING));
@@ -181,14 +181,14 @@ class EvacuationForecastTest {
     }
 
     @Test
-    void lxd50FailsAtAMemberThatTheProjectMayNotUse() {
+    void avoidsAMemberThatTheProjectMayNotUseOnLxd50() {
         var scene =
                 Scene.of(Software.LXD_5_0, "m1", "m2", "m3")
                         .groups("m3", "gpu")
                         .projectOn("default", "gpu")
                         .running("m1", "a");
 
-        assertThat(meanwhile(plan(scene))).isEqualTo(Map.of("a", UserImpact.STOPPED_BY_FAILURE));
+        assertThat(plan(scene).arrivals()).containsExactly(Map.entry("m3", 1));
     }
 
     @Test
@@ -217,7 +217,7 @@ class EvacuationForecastTest {
         var scene =
                 Scene.of(Software.LXD_6_9, "m1", "m2", "m3")
                         .add(running("a").vm().with("cluster.evacuate", "live-migrate"))
-                        .running("m1", "b");
+                        .add(running("b").with("cluster.evacuate", "stop"));
 
         assertThat(meanwhile(plan(scene)))
                 .isEqualTo(Map.of("a", UserImpact.LEFT_RUNNING, "b", UserImpact.LEFT_RUNNING));

@@ -121,6 +121,13 @@ class ObstaclesTest {
         assertThat(evacuation(leaving, EvacuationMode.AUTOMATIC).obstacles())
                 .containsExactly(crash);
         assertThat(RestoreForecast.of(returning.image(), "m1", RestoreMode.EVERYTHING).obstacles())
+                .as("the console moves it back")
+                .isEmpty();
+        var ephemeral =
+                Scene.of(Software.LXD_5_0, "m1", "m2")
+                        .status("Evacuated", "m1")
+                        .add(guest.passing().on("m2").with("volatile.evacuate.origin", "m1"));
+        assertThat(RestoreForecast.of(ephemeral.image(), "m1", RestoreMode.EVERYTHING).obstacles())
                 .containsExactly(crash);
     }
 

@@ -19,8 +19,8 @@ import dev.pileus.model.cluster.state.ShutdownLimit;
 import dev.pileus.model.cluster.state.ShutdownLimit.Stopping;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.status.DoubtTexts;
-import dev.pileus.model.instances.move.Relocation;
 import dev.pileus.model.instances.move.ReplicaReadiness;
+import dev.pileus.model.instances.mover.MoveBatch;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -107,7 +107,7 @@ record BalancePlan(List<CheckedMove> moves, List<Remark> obstacles, List<Remark>
         @Override
         public void run(StepContext context) {
             var server = context.server();
-            awaited.forEach(one -> new Relocation(one.instance(), one.to()).awaitReady(context));
+            awaited.forEach(one -> MoveBatch.awaitReady(context, one.instance()));
             if (!context.readBack().confirm().isAsPlanned()) {
                 throw new FailedException(Phrase.of("balance.obstacle.earlier"));
             }

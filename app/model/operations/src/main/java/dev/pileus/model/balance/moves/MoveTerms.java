@@ -8,6 +8,7 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.state.HeldMemory;
 import dev.pileus.model.cluster.state.MemberMemory;
+import dev.pileus.model.cluster.state.Origins;
 import dev.pileus.model.cluster.state.OwnWork;
 import dev.pileus.model.cluster.state.PlacementGroups;
 import dev.pileus.model.forecast.placement.EligibleMembers;
@@ -72,7 +73,7 @@ public final class MoveTerms {
         return gathers
                 || !(instance.isRunning() || instance.statusCode() == StatusCode.STOPPED)
                 || instance.ephemeral()
-                || !instance.volatileKey(Instance.EVACUATE_ORIGIN).isEmpty()
+                || !Origins.of(instance).isEmpty()
                 || !isUsable(instance.location())
                 || !isEvacuated(instance)
                 || prediction.hasLocalDevices(instance)

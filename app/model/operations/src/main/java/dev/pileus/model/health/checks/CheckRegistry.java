@@ -41,6 +41,7 @@ final class CheckRegistry {
             case OTHER_SERVICES -> new HostServiceCheck(HostServices.OTHER);
             case BACKUPS -> new BackupsCheck();
             case LEFT_PAUSED -> new LeftPausedCheck();
+            case UNFINISHED_MOVE -> new UnfinishedMoveCheck();
             case APART -> new ApartCheck();
         };
     }

@@ -1,8 +1,8 @@
 package dev.pileus.model.health.checks;
 
-import dev.pileus.api.Instance;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.UnreadPart.Part;
+import dev.pileus.model.cluster.state.Origins;
 import dev.pileus.model.forecast.maintenance.LeftoverInstances;
 import dev.pileus.model.health.Remedy;
 import dev.pileus.model.health.Severity;
@@ -15,12 +15,11 @@ final class StrandedCheck implements HealthCheck {
     @Override
     public void run(CheckRun run) {
         if (!run.hasSeveralMembers(Part.INSTANCES, Part.OPERATIONS)
-                || run.instances().stream()
-                        .allMatch(one -> one.volatileKey(Instance.EVACUATE_ORIGIN).isEmpty())) {
+                || run.instances().stream().allMatch(one -> Origins.of(one).isEmpty())) {
             return;
         }
         for (var instance : run.instances()) {
-            var origin = instance.volatileKey(Instance.EVACUATE_ORIGIN);
+            var origin = Origins.of(instance);
             if (!origin.isEmpty() && run.image().member(origin).isEmpty()) {
                 run.found(
                         Severity.NOTE,

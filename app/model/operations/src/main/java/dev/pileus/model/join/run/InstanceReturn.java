@@ -1,7 +1,5 @@
 package dev.pileus.model.join.run;
 
-import dev.pileus.api.Instance;
-import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.Task;
@@ -9,7 +7,7 @@ import dev.pileus.model.change.expected.ExpectedInstance;
 import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.instances.move.Relocation;
+import dev.pileus.model.instances.mover.InstanceWork;
 import dev.pileus.model.join.check.DataChecks;
 import dev.pileus.model.resources.stored.StoredObjects;
 import dev.pileus.model.text.Phrase;
@@ -31,8 +29,8 @@ public final class InstanceReturn {
                                     !MembershipTasks.hasReturned(context.server(), member))
                             .orElseThrow(
                                     () -> new FailedException(Phrase.of("joining.run.changed")));
-            new Relocation(instance, DataChecks.rescuer(run.cluster(), dead).orElseThrow())
-                    .move(context, false);
+            new InstanceWork(context)
+                    .move(instance, DataChecks.rescuer(run.cluster(), dead).orElseThrow());
         }
 
         @Override
@@ -45,7 +43,7 @@ public final class InstanceReturn {
     public record MoveBack(InstanceKey instance, String member) implements Task {
         @Override
         public void run(StepContext context) {
-            var found = read(context, instance);
+            var found = new InstanceWork(context).read(instance);
             if (!found.location().equals(member)) {
                 if (found.isUp()) {
                     context.readBack()
@@ -56,7 +54,7 @@ public final class InstanceReturn {
                                             found.location()));
                     return;
                 }
-                new Relocation(instance, member).move(context, false);
+                new InstanceWork(context).move(instance, member);
             }
             context.readBack()
                     .expect(
@@ -70,13 +68,8 @@ public final class InstanceReturn {
     public record Start(InstanceKey instance) implements Task, Expecting {
         @Override
         public void run(StepContext context) {
-            if (!read(context, instance).isUp()) {
-                var start = new InstanceStateChange("start", 0, false, false);
-                context.finish(
-                        context.server()
-                                .instances()
-                                .change(instance.project(), instance.name(), start),
-                        JoinRun.OPERATION_TIMEOUT);
+            if (!new InstanceWork(context).read(instance).isUp()) {
+                new InstanceWork(context).start(instance);
             }
         }
 
@@ -84,9 +77,5 @@ public final class InstanceReturn {
         public List<Postcondition> postconditions() {
             return List.of(ExpectedInstance.running(instance, false));
         }
-    }
-
-    private static Instance read(StepContext context, InstanceKey key) {
-        return context.server().instances().get(key.project(), key.name()).value();
     }
 }

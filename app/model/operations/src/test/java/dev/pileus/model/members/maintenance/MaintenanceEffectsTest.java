@@ -62,7 +62,8 @@ class MaintenanceEffectsTest {
                                         "type=disk",
                                         "path=/data",
                                         "pool=local",
-                                        "source=data"));
+                                        "source=data"))
+                .volumeInProfile("local", "data");
         IntStream.range(0, 8).forEach(number -> scene.add(bridged("app" + number, 10 + number)));
 
         var briefing = brief(EVACUATE, scene);
@@ -93,8 +94,7 @@ class MaintenanceEffectsTest {
                         "Only with an outage. It must be evacuated first, and the evacuation does this:");
         assertThat(verdict.tone()).isEqualTo(Tone.CAUTION);
         assertThat(lines(verdict))
-                .startsWith(
-                        RSYNC, "db stays stopped cluster.evacuate is set to stop.", "web restarts");
+                .startsWith("db stays stopped cluster.evacuate is set to stop.", "web restarts");
     }
 
     @Test
@@ -102,7 +102,7 @@ class MaintenanceEffectsTest {
         var verdict = verdict(scene.add(guest("web")).status("Offline", "m3").silent("m3"));
 
         assertThat(ENGLISH.text(verdict.headline())).isEqualTo("No.");
-        assertThat(lines(verdict)).containsSequence("An evacuation would do this:", RSYNC);
+        assertThat(lines(verdict)).containsSequence("An evacuation would do this:", "web restarts");
     }
 
     @Test
@@ -233,26 +233,32 @@ class MaintenanceEffectsTest {
         "INCUS_NEWEST, ceph, false",
         "PILEUS, dir, false"
     })
-    void warnsOfRsyncInEveryPlanThatMovesAContainer(
+    void warnsOfRsyncOnlyWhereNoArchiveIsPossibleAndMigrateIsSet(
             Software software, String driver, boolean warns) {
-        var home = cluster(software, driver).add(guest("web")).add(guest("machine").vm());
+        var web = guest("web").with(Instance.EVACUATE, "migrate");
+        var onOvn = web.device("eth0", "type=nic", "network=ovn");
+
+        assertThat(warnsOfRsync(software, driver, onOvn)).containsOnly(warns);
+        assertThat(warnsOfRsync(software, driver, web)).containsOnly(false);
+    }
+
+    private static List<Boolean> warnsOfRsync(Software software, String driver, Guest web) {
+        var home =
+                cluster(software, driver).network("ovn", "ovn").add(web).add(guest("machine").vm());
         var away =
                 cluster(software, driver)
+                        .network("ovn", "ovn")
                         .status("Evacuated", "m1")
-                        .add(guest("web").on("m2").with(Instance.EVACUATE_ORIGIN, "m1"));
+                        .add(web.on("m2").with(Instance.EVACUATE_ORIGIN, "m1"));
         var move = new Move(new InstanceKey("default", "web"), "m1", "m2", false, Reason.MEMORY);
-
-        var briefings =
-                List.of(
+        return Stream.of(
                         brief(EVACUATE, home),
                         brief(MOVE, home),
                         brief(new MemberRequest.Remove("m1"), home),
                         brief(new BalanceRequest(List.of(move)), home),
-                        brief(new MemberRequest.Restore("m1", RestoreMode.EVERYTHING, ""), away));
-
-        assertThat(briefings)
-                .extracting(briefing -> lines(briefing).contains(RSYNC))
-                .containsOnly(warns);
+                        brief(new MemberRequest.Restore("m1", RestoreMode.EVERYTHING, ""), away))
+                .map(briefing -> lines(briefing).contains(RSYNC))
+                .toList();
     }
 
     @ParameterizedTest

@@ -1,4 +1,4 @@
-package dev.pileus.model.backup.restore;
+package dev.pileus.model.archives;
 
 import dev.pileus.model.archives.twins.TwinDevices;
 import java.util.Collection;

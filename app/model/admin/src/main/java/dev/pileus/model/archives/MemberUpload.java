@@ -1,4 +1,4 @@
-package dev.pileus.model.backup.restore;
+package dev.pileus.model.archives;
 
 import dev.pileus.api.Server;
 import dev.pileus.client.ClientException;
@@ -7,7 +7,6 @@ import dev.pileus.client.Endpoint;
 import dev.pileus.client.ServerApi;
 import dev.pileus.client.ServerClient;
 import dev.pileus.client.Timeouts;
-import dev.pileus.model.archives.ArchiveUpload;
 import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.trust.ClientCertificates;
 import dev.pileus.trust.ClientIdentity;
@@ -70,24 +69,24 @@ public enum MemberUpload {
     }
 
     /// Runs an import with the client that is to send its archive.
-    void send(ServerApi server, ImportTarget target, Consumer<ServerApi> upload) {
+    public void send(ServerApi server, String project, String member, Consumer<ServerApi> upload) {
         switch (this) {
-            case DIRECT -> upload.accept(ArchiveUpload.receiver(server, target.member()));
-            case CERTIFICATE -> sendWithCertificate(server, target, upload);
+            case DIRECT -> upload.accept(ArchiveUpload.receiver(server, member));
+            case CERTIFICATE -> sendWithCertificate(server, project, member, upload);
             case MOVE -> upload.accept(server);
         }
     }
 
     private static void sendWithCertificate(
-            ServerApi server, ImportTarget target, Consumer<ServerApi> upload) {
+            ServerApi server, String project, String name, Consumer<ServerApi> upload) {
         var time = InstantSource.offset(InstantSource.system(), BACKDATED);
         var identity = new ClientCertificates(time, new SecureRandom()).create(CLIENT);
         // A killed run leaves its entry. An upload that has begun needs its own no more.
         server.certificates().list().stream()
                 .filter(one -> one.name().equals(CLIENT) && one.restricted())
                 .forEach(one -> distrust(server, one.fingerprint()));
-        try (var member = open(server, target.member(), identity)) {
-            server.certificates().add(CLIENT, identity.certificate(), List.of(target.project()));
+        try (var member = open(server, name, identity)) {
+            server.certificates().add(CLIENT, identity.certificate(), List.of(project));
             upload.accept(member);
         } finally {
             distrust(server, identity.fingerprint().hex());

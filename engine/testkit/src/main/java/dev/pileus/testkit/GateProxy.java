@@ -1,4 +1,4 @@
-package dev.pileus.command;
+package dev.pileus.testkit;
 
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
@@ -15,21 +15,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /// Relays a daemon's unix socket, and holds chosen requests before the daemon has all of them.
-final class GateProxy implements AutoCloseable {
+public final class GateProxy implements AutoCloseable {
     private final Path daemon;
     private final ServerSocketChannel listener =
             ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     private final List<Gate> gates = new CopyOnWriteArrayList<>();
     private final AtomicInteger connections = new AtomicInteger();
 
+    private volatile Predicate<String> admitted = _ -> true;
     private volatile UnaryOperator<String> answers = UnaryOperator.identity();
 
     /// Holds one request until the test passes or drops it.
-    static final class Gate {
+    public static final class Gate {
         private final Pattern request;
         private final AtomicBoolean reached = new AtomicBoolean();
         private final CompletableFuture<Boolean> passes = new CompletableFuture<>();
@@ -43,39 +45,45 @@ final class GateProxy implements AutoCloseable {
             return !request.matcher(text).find() || reached.getAndSet(true) || passes.join();
         }
 
-        boolean isReached() {
+        public boolean isReached() {
             return reached.get();
         }
 
-        void pass() {
+        public void pass() {
             passes.complete(true);
         }
 
-        void drop() {
+        public void drop() {
             passes.complete(false);
         }
     }
 
-    GateProxy(Path socket, Path daemon) throws IOException {
+    public GateProxy(Path socket, Path daemon) throws IOException {
         this.daemon = daemon;
         listener.bind(UnixDomainSocketAddress.of(socket));
         Thread.ofPlatform().daemon().start(this::accept);
     }
 
     /// Holds the next request in whose line, headers and body a regular expression is found.
-    Gate hold(String request) {
+    public Gate hold(String request) {
         var gate = new Gate(request);
         gates.add(gate);
         return gate;
     }
 
+    /// Shows the first line of each request to a filter, which drops the connection by returning
+    /// false. The filter may block.
+    public void admit(Predicate<String> filter) {
+        admitted = filter;
+    }
+
     /// Changes the daemon's answers, piece by piece.
-    void rewriteAnswers(UnaryOperator<String> change) {
+    public void rewriteAnswers(UnaryOperator<String> change) {
         answers = change;
     }
 
     /// Returns whether the daemon has finished with every request that has been relayed.
-    boolean isIdle() {
+    public boolean isIdle() {
         return connections.get() == 0;
     }
 
@@ -118,7 +126,13 @@ final class GateProxy implements AutoCloseable {
             for (bytes.limit(8); client.read(bytes) >= 0; bytes.clear()) {
                 request.write(bytes.array(), 0, bytes.position());
                 var text = request.toString(StandardCharsets.ISO_8859_1);
-                if (!gates.stream().allMatch(gate -> gate.admits(text))) {
+                int lineEnd = text.indexOf(" HTTP/1.1\r\n");
+                boolean isNew =
+                        lineEnd >= 0
+                                && lineEnd + " HTTP/1.1\r\n".length()
+                                        > text.length() - bytes.position();
+                if ((isNew && !admitted.test(text.substring(0, lineEnd)))
+                        || !gates.stream().allMatch(gate -> gate.admits(text))) {
                     return;
                 }
                 server.write(bytes.flip());

@@ -1,0 +1,129 @@
+package dev.pileus.model.instances.mover;
+
+import dev.pileus.client.ClientException;
+import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.change.StepContext;
+import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.power.ReadinessCheck;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.forecast.move.PlannedMove;
+import dev.pileus.model.forecast.status.InstanceTexts;
+import dev.pileus.model.text.Phrase;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/// Runs the moves of an evacuation or a restore, a few at a time. The replicas of a service move
+/// one after the other, and none moves after one has failed. Use it once.
+public final class MoveBatch {
+    private static final int AT_ONCE = 3;
+
+    private final AtomicBoolean abandoned = new AtomicBoolean();
+    private final StepContext context;
+    private final Consumer<Phrase> progress;
+    private final Semaphore turns = new Semaphore(AT_ONCE, true);
+    private final Lock bulk = new ReentrantLock(true);
+    private final Map<InstanceKey, Duration> downtimes = new ConcurrentHashMap<>();
+    private final Queue<Phrase> failures = new ConcurrentLinkedQueue<>();
+
+    /// What the moves have done.
+    ///
+    /// @param failures empty if all instances have arrived
+    public record Result(Map<InstanceKey, Duration> downtimes, List<Phrase> failures) {}
+
+    /// Prepares the moves.
+    ///
+    /// @param progress is told of each move that begins, on any thread
+    public MoveBatch(StepContext context, Consumer<Phrase> progress) {
+        this.context = context.stoppedAlsoBy(abandoned::get).withShare(_ -> {});
+        this.progress = progress;
+    }
+
+    /// Blocks until all moves have ended.
+    ///
+    /// @throws InterruptedException at once; the moves are then cancelled, and end by themselves
+    public Result run(List<PlannedMove> moves) throws InterruptedException {
+        var all = new ArrayList<CompletableFuture<Boolean>>();
+        var lastOfService = new HashMap<String, CompletableFuture<Boolean>>();
+        for (var move : moves) {
+            var earlier =
+                    move.services().stream()
+                            .map(lastOfService::get)
+                            .filter(Objects::nonNull)
+                            .toList();
+            var arrival =
+                    CompletableFuture.supplyAsync(
+                            () -> earlier.stream().allMatch(CompletableFuture::join) && run(move),
+                            Thread::startVirtualThread);
+            move.services().forEach(service -> lastOfService.put(service, arrival));
+            all.add(arrival);
+        }
+        try {
+            CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new)).get();
+        } catch (InterruptedException interrupted) {
+            abandoned.set(true);
+            throw interrupted;
+        } catch (ExecutionException unexpected) {
+            throw new IllegalStateException(unexpected.getCause());
+        }
+        return new Result(Map.copyOf(downtimes), failures.stream().distinct().toList());
+    }
+
+    private boolean run(PlannedMove move) {
+        try {
+            turns.acquireUninterruptibly();
+            try {
+                if (context.isStopped()) {
+                    throw new FailedException(Phrase.of("plan.stopped"));
+                }
+                progress.accept(
+                        Phrase.of("move.moving", InstanceTexts.names(move.instances()), move.to()));
+                downtimes.putAll(new Mover(context, move, bulk).run());
+            } finally {
+                turns.release();
+            }
+            if (move.awaited()) {
+                move.parts().stream()
+                        .filter(PlannedMove.Part::up)
+                        .forEach(part -> awaitReady(context, part.instance()));
+            }
+            return true;
+        } catch (ClientException | FailedException failure) {
+            failures.add(ErrorTexts.of(failure));
+            return false;
+        }
+    }
+
+    /// Waits until a moved replica runs and has passed its readiness command, if it has one.
+    public static void awaitReady(StepContext context, InstanceKey instance) {
+        var work = new InstanceWork(context);
+        BooleanSupplier stopped =
+                () -> context.isStopped() || Thread.currentThread().isInterrupted();
+        var failure =
+                ReadinessCheck.of(work.read(instance), ReadinessCheck.LIMIT)
+                        .flatMap(check ->
+                                check.await(context.server(), instance, stopped).failure());
+        if (failure.isEmpty() && !work.read(instance).isRunning()) {
+            failure = Optional.of(Phrase.of("readback.leftStopped", instance.title()));
+        }
+        if (failure.isPresent()) {
+            throw new FailedException(
+                    Phrase.of("replicas.unready", instance.title(), failure.get()));
+        }
+    }
+}
