@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -63,6 +64,12 @@ public final class BenchMain implements Runnable {
     @Option(names = "--evacuations", description = "only evacuating and restoring a member")
     private boolean evacuations;
 
+    @Option(
+            names = "--downtime",
+            description =
+                    "only the downtime in an evacuation and a restore, beside the stock client")
+    private boolean downtime;
+
     @Option(names = "--backups", description = "only pileus backup run beside incus export")
     private boolean backups;
 
@@ -76,7 +83,7 @@ public final class BenchMain implements Runnable {
             names = "--megabytes",
             paramLabel = "N",
             split = ",",
-            description = "sizes to back up (default: 200,2000)")
+            description = "sizes to back up or move (default: 200,2000)")
     private List<Integer> megabytes = List.of(200, 2000);
 
     @Option(
@@ -104,8 +111,9 @@ public final class BenchMain implements Runnable {
             names = "--only",
             paramLabel = "PRODUCT",
             split = ",",
-            description = "pileus, incus, lxd (default: all that are installed)")
-    private List<MeasuredProduct> only = List.of(MeasuredProduct.values());
+            description =
+                    "pileus, incus, incus6, lxd (default: all that are installed; incus6 only with --downtime)")
+    private List<MeasuredProduct> only = List.of();
 
     private final PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
 
@@ -128,6 +136,18 @@ public final class BenchMain implements Runnable {
             return;
         }
         var results = new Results();
+        if (only.isEmpty()) {
+            only =
+                    Stream.of(MeasuredProduct.values())
+                            .filter(product -> downtime || product != MeasuredProduct.INCUS6)
+                            .toList();
+        }
+        if (downtime) {
+            new EvacuationDowntime(results, rounds, out).run(only, megabytes);
+            out.print(new Table(results).text());
+            out.println(results.ratios(EvacuationDowntime.OURS, EvacuationDowntime.STOCK));
+            return;
+        }
         if (pauses) {
             new PauseTimes(results, rounds, out).run(megabytes);
             out.print(new Table(results).text());
@@ -294,7 +314,7 @@ public final class BenchMain implements Runnable {
             }
         }
 
-        private static Duration time(Runnable work) {
+        static Duration time(Runnable work) {
             var began = System.nanoTime();
             work.run();
             return Duration.ofNanos(System.nanoTime() - began);

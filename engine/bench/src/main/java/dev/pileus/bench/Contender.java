@@ -6,11 +6,14 @@ import dev.pileus.client.OperationCalls.OperationOutcome;
 import dev.pileus.client.ServerClient;
 import dev.pileus.client.Timeouts;
 import dev.pileus.testkit.ClusterOptions;
+import dev.pileus.testkit.Command;
+import dev.pileus.testkit.Incus6Cluster;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.PeerMember;
 import dev.pileus.testkit.PileusCluster;
 import dev.pileus.testkit.RealCluster;
+import dev.pileus.testkit.RunningCommand;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +49,10 @@ final class Contender implements AutoCloseable {
     /// @throws IllegalStateException when it cannot run here, saying why
     static Contender start(MeasuredProduct product) {
         return new Contender(product, product.cluster());
+    }
+
+    static Contender start(MeasuredProduct product, int members) {
+        return new Contender(product, product.cluster(members));
     }
 
     String title() {
@@ -103,6 +110,25 @@ final class Contender implements AutoCloseable {
         }
     }
 
+    /// Runs the console's command line against the cluster, and returns its output with its log.
+    String pileus(String... arguments) {
+        var words =
+                new ArrayList<>(
+                        List.of(
+                                "env",
+                                "PILEUS_LOG=debug",
+                                "XDG_CONFIG_HOME=" + cluster.root(),
+                                System.getProperty("pileus.door")));
+        words.addAll(List.of(arguments));
+        words.add("--connect=unix:" + cluster.socket(cluster.members().getFirst().name()));
+        try (var command = RunningCommand.start(Command.of(words).in(System.getenv()))) {
+            if (command.awaitExit() != 0) {
+                throw new IllegalStateException(command.output());
+            }
+            return command.output();
+        }
+    }
+
     private static String runner(int number) {
         return "run-%02d".formatted(number);
     }
@@ -140,6 +166,8 @@ final class Contender implements AutoCloseable {
     enum MeasuredProduct {
         PILEUS("Pileus"),
         INCUS("Incus"),
+        /// Only measured by `--downtime`, unless it is named.
+        INCUS6("Incus"),
         /// LXD, whose benchmark cluster has two members instead of three; more would not change
         /// what is measured.
         LXD("LXD");
@@ -169,6 +197,7 @@ final class Contender implements AutoCloseable {
             return switch (this) {
                 case PILEUS -> PileusCluster.start(options);
                 case INCUS -> IncusCluster.startNewest(options);
+                case INCUS6 -> Incus6Cluster.start(options);
                 case LXD -> LxdCluster.start(options);
             };
         }

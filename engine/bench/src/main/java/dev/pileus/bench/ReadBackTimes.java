@@ -1,10 +1,6 @@
 package dev.pileus.bench;
 
-import dev.pileus.testkit.Command;
-import dev.pileus.testkit.RunningCommand;
 import java.io.PrintWriter;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
@@ -16,8 +12,8 @@ record ReadBackTimes(int rounds, PrintWriter out) {
         var member = contender.memberToEvacuate();
         var file = contender.cluster().root().resolve("evacuation.yaml").toString();
         for (int round = 1; round <= rounds; round++) {
-            pileus(contender, "plan", "evacuate", member, "-o", file + round);
-            var times = TIMES.matcher(pileus(contender, "apply", file + round, "--yes", "--again"));
+            contender.pileus("plan", "evacuate", member, "-o", file + round);
+            var times = TIMES.matcher(contender.pileus("apply", file + round, "--yes", "--again"));
             if (!times.find()) {
                 throw new IllegalStateException("pileus apply has logged no times");
             }
@@ -31,25 +27,6 @@ record ReadBackTimes(int rounds, PrintWriter out) {
                     readBack,
                     readBack / evacuation);
             contender.finish(contender.client().members().restore(member, ""));
-        }
-    }
-
-    private static String pileus(Contender contender, String... arguments) {
-        var cluster = contender.cluster();
-        var words =
-                new ArrayList<>(
-                        List.of(
-                                "env",
-                                "PILEUS_LOG=debug",
-                                "XDG_CONFIG_HOME=" + cluster.root(),
-                                System.getProperty("pileus.door")));
-        words.addAll(List.of(arguments));
-        words.add("--connect=unix:" + cluster.socket(cluster.members().getFirst().name()));
-        try (var command = RunningCommand.start(Command.of(words).in(System.getenv()))) {
-            if (command.awaitExit() != 0) {
-                throw new IllegalStateException(command.output());
-            }
-            return command.output();
         }
     }
 }
