@@ -103,15 +103,27 @@ public final class VolumeCalls {
     /// Lists the names of a volume's snapshots, in the server's order.
     public List<String> snapshots(String pool, StorageVolume volume) {
         var request = snapshots("GET", pool, volume).query("recursion", "1");
-        return Children.list(
-                        () ->
-                                calls.send(request).listOf(VolumeSnapshot.class).stream()
-                                        .map(VolumeSnapshot::name)
-                                        .toList(),
-                        () -> snapshotsInPool(pool, volume))
-                .stream()
-                .map(name -> name.replaceFirst("^.*/", ""))
-                .toList();
+        var names =
+                ignoresTarget(volume)
+                        ? snapshotsInPool(pool, volume)
+                        : Children.list(
+                                () ->
+                                        calls.send(request).listOf(VolumeSnapshot.class).stream()
+                                                .map(VolumeSnapshot::name)
+                                                .toList(),
+                                () -> snapshotsInPool(pool, volume));
+        return names.stream().map(name -> name.replaceFirst("^.*/", "")).toList();
+    }
+
+    /// LXD 5.0 lists the snapshots on the member that is asked, whichever the request names.
+    private boolean ignoresTarget(StorageVolume volume) {
+        if (volume.location().isEmpty()) {
+            return false;
+        }
+        var environment = calls.send(ApiRequest.root("GET")).as(Server.class).environment();
+        return environment.server().equals("lxd")
+                && environment.serverVersion().startsWith("5.0.")
+                && !environment.serverName().equals(volume.location());
     }
 
     private List<String> snapshotsInPool(String pool, StorageVolume volume) {

@@ -28,7 +28,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /// Finds out, while the instances still run, what a plan cannot know: which disks are small, which
@@ -115,11 +117,16 @@ final class MoveSurvey {
             return false;
         }
         bulky = true;
-        Supplier<Optional<Instant>> arrival =
-                () -> asks ? DiskSurvey.arrival(context, key) : Optional.empty();
+        BooleanSupplier areOwn =
+                () ->
+                        taken.isEmpty()
+                                || (asks
+                                        && DiskSurvey.arrival(context, key)
+                                                .filter(since ->
+                                                        taken.stream().allMatch(since::isBefore))
+                                                .isPresent());
         var hindrance =
-                lostWithRecord(key)
-                        .or(() -> unrefreshable(RootDisks.pool(instance), taken, arrival));
+                lostWithRecord(key).or(() -> unrefreshable(RootDisks.pool(instance), areOwn));
         hindrance.ifPresent(reason ->
                 context.readBack().note(Phrase.of("move.stoppedFirst", key.title(), reason)));
         return hindrance.isEmpty();
@@ -127,20 +134,15 @@ final class MoveSurvey {
 
     /// Returns why a disk must be sent whole: it may have a snapshot from an earlier member.
     ///
-    /// @param taken when its snapshots were taken
-    /// @param arrival tells since when the disk is on its member
-    private Optional<Phrase> unrefreshable(
-            String pool, List<Instant> taken, Supplier<Optional<Instant>> arrival) {
-        if (taken.isEmpty()
-                || !capabilities
+    /// @param hasOwnSnapshots tells whether all its snapshots are known to be from its member
+    private Optional<Phrase> unrefreshable(String pool, BooleanSupplier hasOwnSnapshots) {
+        var fails =
+                capabilities
                         .storage()
                         .failsAtReceivedSnapshots(
-                                context.server().storagePools().get(pool).value())) {
-            return Optional.empty();
-        }
-        boolean areOwn =
-                arrival.get().filter(since -> taken.stream().allMatch(since::isBefore)).isPresent();
-        return areOwn ? Optional.empty() : Optional.of(Phrase.of("move.receivedSnapshots"));
+                                context.server().storagePools().get(pool).value());
+        return Optional.of(Phrase.of("move.receivedSnapshots"))
+                .filter(_ -> fails && !hasOwnSnapshots.getAsBoolean());
     }
 
     private boolean hasSnapshots(InstanceKey key) {
@@ -275,20 +277,23 @@ final class MoveSurvey {
         }
         var volume = moving.volume();
         var path = moving.export().source().path("snapshots");
-        var taken =
-                context
-                        .server()
-                        .collections()
-                        .at(mark.from())
-                        .list(path, volume.project(), VolumeSnapshot.class)
-                        .stream()
-                        .map(VolumeSnapshot::createdAt)
-                        .toList();
+        Supplier<Stream<Instant>> taken =
+                () ->
+                        context
+                                .server()
+                                .collections()
+                                .at(mark.from())
+                                .list(path, volume.project(), VolumeSnapshot.class)
+                                .stream()
+                                .map(VolumeSnapshot::createdAt);
+        var since = original.createdAt();
         var hindrance =
                 unrefreshable(
                         volume.pool(),
-                        taken,
-                        () -> Optional.of(original.createdAt()).filter(Instant.EPOCH::isBefore));
+                        () ->
+                                moving.snapshots(original).isEmpty()
+                                        || (since.isAfter(Instant.EPOCH)
+                                                && taken.get().allMatch(since::isBefore)));
         hindrance.ifPresent(reason ->
                 context.readBack().note(Phrase.of("move.copiedStopped", volume.title(), reason)));
         return hindrance.isEmpty();

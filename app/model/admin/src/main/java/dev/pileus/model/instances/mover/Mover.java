@@ -12,6 +12,7 @@ import dev.pileus.model.change.power.PauseMark;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.cluster.state.ShutdownLimit;
+import dev.pileus.model.cluster.ties.ProjectRules;
 import dev.pileus.model.cluster.ties.RootDisks;
 import dev.pileus.model.forecast.move.MoveMark;
 import dev.pileus.model.forecast.move.MoveMethod;
@@ -240,10 +241,16 @@ public final class Mover {
         }
     }
 
-    /// Brings an instance's mark up to date, and parks an instance that will be replaced. Returns
-    /// the instance as it was.
+    /// Brings an instance's mark up to date, and parks it. Returns the instance as it was.
     private Instance prepareStop(PlannedMove.Part part) {
         var before = new AtomicReference<Instance>();
+        var project =
+                new ProjectRules(
+                        context.server()
+                                .projects()
+                                .get(part.instance().project())
+                                .value()
+                                .config());
         work.set(
                 part.instance(),
                 found -> {
@@ -253,9 +260,8 @@ public final class Mover {
                                 Phrase.of("move.disturbed", part.instance().title()));
                     }
                     before.set(found);
-                    boolean parks = Replacement.needsParking(part, found);
-                    var held = parks ? Replacement.held(found) : Map.<String, String>of();
-                    var keys = new HashMap<>(parks ? Replacement.PARKING : Map.of());
+                    var held = Replacement.held(found, project);
+                    var keys = new HashMap<>(Replacement.PARKING);
                     keys.put(MoveMark.KEY, mark.get().beforeStop(found, part, held).text());
                     return keys;
                 });

@@ -1,12 +1,11 @@
 package dev.pileus.model.instances.mover;
 
-import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.api.InstanceUpdate;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.cluster.ties.ProjectRules;
 import dev.pileus.model.forecast.move.MoveMark;
-import dev.pileus.model.forecast.move.PlannedMove;
 import dev.pileus.model.text.Phrase;
 import java.time.Instant;
 import java.util.List;
@@ -16,7 +15,8 @@ import java.util.stream.Stream;
 
 /// Lets a copy on the target take the name and the definition of its original, which waits under
 /// another name until the move has ended. Until then both are parked: neither starts with its
-/// daemon, and both can be deleted.
+/// daemon, and both can be deleted. An instance that the server moves is parked too, since LXD 5.0
+/// deletes it and renames a copy.
 ///
 /// @param mark that of the instance
 record Replacement(InstanceWork work, MoveMark mark) {
@@ -36,17 +36,14 @@ record Replacement(InstanceWork work, MoveMark mark) {
             List.of("volatile.cloud-init.instance-id", "volatile.apply_template");
 
     /// Returns the values that parking and renaming will change; empty for a key that is not set.
-    static Map<String, String> held(Instance instance) {
-        return Stream.concat(PARKING.keySet().stream(), RESET_BY_RENAME.stream())
+    /// LXD 5.0 renames an instance in its own move too.
+    static Map<String, String> held(Instance instance, ProjectRules project) {
+        boolean restorable = !project.dropsVolatileKeys(ProjectRules.lowLevelKey(instance));
+        return Stream.concat(
+                        PARKING.keySet().stream(), RESET_BY_RENAME.stream().filter(_ -> restorable))
                 .collect(
                         Collectors.toMap(
                                 key -> key, key -> instance.config().getOrDefault(key, "")));
-    }
-
-    /// Returns whether an instance is parked for its move. LXD 5.0 moves one by deleting it and
-    /// renaming a copy, and fails at a protected one.
-    static boolean needsParking(PlannedMove.Part part, Instance instance) {
-        return part.isReplaced() || Flags.isOn(instance.setting(PROTECTED));
     }
 
     /// Returns whether a parked instance is a refreshed copy, which lacks its original's identity

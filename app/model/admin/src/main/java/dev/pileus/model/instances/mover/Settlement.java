@@ -279,9 +279,7 @@ public final class Settlement {
 
     private void removeTraces(Instance instance) {
         var key = InstanceKey.of(instance);
-        if (!markOf(instance).held().isEmpty() || !isOnTarget(instance)) {
-            work.deleteSnapshots(key, move.prefix());
-        }
+        work.deleteSnapshots(key, move.prefix());
         if (!isOnTarget(instance)) {
             new MoveExport(context, move, ExportSource.instance(key.project(), key.name()))
                     .discard();

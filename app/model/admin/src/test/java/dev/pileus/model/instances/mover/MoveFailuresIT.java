@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -55,16 +56,25 @@ class MoveFailuresIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"'\"stop\"', m2", "'\"migration\":true', m2", "'\"start\"', m3"})
-    void aLostRequestLeavesTheInstanceRunningOnOneMember(String request, String member) {
+    @CsvSource({
+        "PUT /1.0/instances/web/state, 1",
+        "POST /1.0/instances/web?, 1",
+        "PUT /1.0/instances/web/state, 2"
+    })
+    void aLostAnswerLeavesTheInstanceRunningWhereTheResultSays(String request, int occurrence) {
         cluster.launch("web", "m2");
         var plan = trial.plan(MoveTrial.move("web", "m3"));
-        proxy.hold(request).drop();
+        var seen = new AtomicInteger();
+        var lost = new AtomicBoolean();
+        proxy.admit(line -> {
+            seen.addAndGet(line.startsWith(request) ? 1 : 0);
+            return seen.get() < occurrence || !line.contains("/wait") || lost.getAndSet(true);
+        });
 
         var outcome = MoveTrial.run(console, plan);
 
-        assertThat(outcome.isDone()).as(MoveTrial.text(outcome)).isEqualTo(member.equals("m3"));
-        assertRuns("web", member);
+        assertThat(lost).isTrue();
+        assertRuns("web", outcome.isDone() ? "m3" : "m2");
     }
 
     @Test

@@ -105,8 +105,25 @@ class MoverIT {
             trial.createPool(POOL, "btrfs", "size=1GiB");
             BridgedGuests.prepare(cluster);
             keepsEverything(cluster, trial, POOL);
-            keepsEverything(cluster, trial, "default");
+            if (cluster instanceof LxdCluster) {
+                refusesToLoseTheAclsOfShiftedFiles(cluster, trial);
+            } else {
+                keepsEverything(cluster, trial, "default");
+            }
         }
+    }
+
+    /// Neither LXD's rsync nor its export has these ACLs.
+    private static void refusesToLoseTheAclsOfShiftedFiles(RealCluster cluster, MoveTrial trial) {
+        var db = DataWorkload.of(cluster, "db").create("default", "m2");
+        var tree = db.tree();
+        var started = trial.instance("db").lastUsedAt();
+
+        var outcome = trial.run(MoveTrial.evacuation("m2"));
+
+        assertThat(MoveTrial.text(outcome)).contains("db stays on m2", "ACLs of shifted files");
+        assertThat(trial.instance("db").lastUsedAt()).isEqualTo(started);
+        assertThat(db.tree()).isEqualTo(tree);
     }
 
     private static void keepsEverything(RealCluster cluster, MoveTrial trial, String pool) {
