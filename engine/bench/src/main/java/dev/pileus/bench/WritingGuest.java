@@ -1,5 +1,6 @@
 package dev.pileus.bench;
 
+import dev.pileus.base.Retry;
 import dev.pileus.testkit.RealCluster;
 import java.time.Duration;
 import java.time.OffsetDateTime;
@@ -55,9 +56,17 @@ record WritingGuest(RealCluster cluster, String name) {
 
     /// Returns the time from the end of the last init to the start of this one.
     Duration lastDowntime() {
+        if (!Retry.every(Duration.ofMillis(100))
+                .within(Duration.ofMinutes(1))
+                .until(() -> sinceEnd().isPositive())) {
+            throw new IllegalStateException(name + " has not started");
+        }
+        return sinceEnd();
+    }
+
+    private Duration sinceEnd() {
         var times =
-                shell(
-                                "until [ /started -nt /ended ]; do sleep 0.1; done; $tool stat -c %y /ended /started")
+                shell("$tool stat -c %y /ended /started")
                         .lines()
                         .map(line -> OffsetDateTime.parse(line, STAT))
                         .toList();
