@@ -116,7 +116,7 @@ record GroupView(RaftPeerId self, CheckedSupplier<RaftServer.Division, IOExcepti
     }
 
     /// Returns whether this member is the leader and its number of follower connections does not
-    /// match the membership. Ratis 3.3.0 keeps the connection to a removed member if the leader was
+    /// match the membership. Ratis 3.3.1 keeps the connection to a removed member if the leader was
     /// elected during a membership change, and cannot open a second one to that member. It also
     /// closes the connections to all stand-bys when a change fails.
     boolean hasWrongConnections() {
@@ -185,7 +185,7 @@ record GroupView(RaftPeerId self, CheckedSupplier<RaftServer.Division, IOExcepti
         }
     }
 
-    /// Returns whether Ratis runs in the role that the membership assigns. Ratis 3.3.0 leaves a
+    /// Returns whether Ratis runs in the role that the membership assigns. Ratis 3.3.1 leaves a
     /// voter that became a stand-by (or the reverse) in its old role; without a leader it then
     /// starts an election and shuts down.
     boolean fitsItsRole() {

@@ -5,7 +5,6 @@ import dev.pileus.database.raft.PeerRpcType.Appenders;
 import dev.pileus.database.raft.Proposers.Submission;
 import dev.pileus.database.raft.ratis.CommitSignal;
 import dev.pileus.database.raft.ratis.JmxRegistration;
-import dev.pileus.database.raft.ratis.LogWriter;
 import dev.pileus.database.raft.ratis.PauseMonitor;
 import dev.pileus.database.raft.ratis.TornTail;
 import dev.pileus.database.raft.ratis.VoteResponder;
@@ -217,7 +216,7 @@ final class RaftNode implements AutoCloseable {
         }
         LOG.info("Member {} takes up its new role {}", self, view().membership().roles());
         resting = true;
-        end();
+        server.close();
         server = build(Start.REJOIN);
         startServer();
         resting = false;
@@ -234,18 +233,10 @@ final class RaftNode implements AutoCloseable {
         closed = true;
         resting = true;
         try {
-            end();
+            server.close();
         } catch (IOException e) {
             LOG.warn("Cannot leave the group in order: {}", e.getMessage());
         }
-    }
-
-    private void end() throws IOException {
-        if (view().isAlive()) {
-            var log = new LogWriter(division().getRaftLog());
-            Thread.ofVirtual().name("database-log-end").start(log::endWithServer);
-        }
-        server.close();
     }
 
     private RaftServer build(Start start) throws IOException {

@@ -18,7 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /// leader's term or an older one since the read began, no other leader had been elected by then, so
 /// none can have acknowledged a write before it.
 ///
-/// Ratis 3.3.0 has its own ReadIndex, but it returned stale data on a partitioned leader.
+/// Ratis 3.3 has its own ReadIndex, but it returned stale data on a partitioned leader.
 final class ReadIndex {
     private static final Duration CALL = Duration.ofSeconds(4);
 

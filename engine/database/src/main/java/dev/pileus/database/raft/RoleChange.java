@@ -258,7 +258,7 @@ final class RoleChange {
     /// Plans the steps between two memberships. Voters are added and removed one at a time, so that
     /// consecutive majorities overlap (Ratis refuses anything else). A member never switches
     /// directly between voter and stand-by, but leaves the group in between. A leader elected
-    /// during such a transition would open two connections to it, after which Ratis 3.3.0 fails
+    /// during such a transition would open two connections to it, after which Ratis 3.3.1 fails
     /// permanently.
     static final class RoleSteps {
         private RoleSteps() {}

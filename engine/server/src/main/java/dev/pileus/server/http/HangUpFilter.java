@@ -7,9 +7,9 @@ import ch.qos.logback.core.spi.FilterReply;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Marker;
 
-/// Suppresses the log entry caused by a bug in Jetty 12.1.12. When a client disconnects during a
-/// response, Jetty may complete the request twice, and the second time throws a harmless
-/// NullPointerException because the request's state is already cleared.
+/// Suppresses the log entry caused by a bug in Jetty 12.1, seen in 12.1.12. When a client
+/// disconnects during a response, Jetty may complete the request twice, and the second time throws
+/// a harmless NullPointerException because the request's state is already cleared.
 public final class HangUpFilter extends TurboFilter {
     private static final String JETTY = "org.eclipse.jetty.";
     private static final String ENDS_REQUESTS = "completeStream";

@@ -51,7 +51,7 @@ class HangUpFilterTest {
     void isLookedAtAgainWithEachVersionOfJetty() {
         assertThat(Server.getVersion())
                 .as("Is the fault that HangUpFilter hides still there?")
-                .isEqualTo("12.1.12");
+                .isEqualTo("12.1.16");
     }
 
     private Logger jetty() {

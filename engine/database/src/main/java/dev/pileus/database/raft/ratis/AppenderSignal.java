@@ -8,7 +8,7 @@ import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.util.AwaitForSignal;
 
 /// Wakes the Ratis thread that sends the log to one follower, and makes it report a commit for
-/// which the follower waits. Ratis 3.3.0 loses a signal that comes just before the thread waits,
+/// which the follower waits. Ratis 3.3.1 loses a signal that comes just before the thread waits,
 /// and a request for a heartbeat that comes just before it sends; each delays a request by up to
 /// 650 ms. It also sends a requested heartbeat ahead of entries that would report the commit too.
 public final class AppenderSignal extends AwaitForSignal {

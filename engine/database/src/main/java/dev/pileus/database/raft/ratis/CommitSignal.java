@@ -8,7 +8,7 @@ import org.apache.ratis.util.AwaitForSignal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Wakes the Ratis thread that applies committed entries. The signal of Ratis 3.3.0 is lost if it
+/// Wakes the Ratis thread that applies committed entries. The signal of Ratis 3.3.1 is lost if it
 /// comes just before the thread waits, so the thread also polls every 100 ms. That delays some
 /// writes by as much, and causes most wake-ups of an idle member. This signal is kept until it is
 /// awaited.

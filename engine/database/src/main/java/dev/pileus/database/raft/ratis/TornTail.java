@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Removes a half-written last entry, as a power loss leaves it, from the Raft log of a stopped
-/// server. Ratis 3.3.0 tolerates one only at the very end of a file, but preallocates its files
+/// server. Ratis 3.3.1 tolerates one only at the very end of a file, but preallocates its files
 /// with zeros.
 ///
 /// A segment is a header and then entries: a varint length, that many bytes, and a CRC-32C of both.

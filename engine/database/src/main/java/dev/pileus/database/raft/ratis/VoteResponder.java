@@ -30,7 +30,7 @@ import org.apache.ratis.util.function.CheckedSupplier;
 
 /// Answers vote requests when Ratis cannot. In Raft every server answers them, whether or not it
 /// knows that it is a voter; the candidate counts the vote only if its own membership lists that
-/// voter. Ratis 3.3.0 does not vote as a stand-by, nor before it has seen a membership that lists
+/// voter. Ratis 3.3.1 does not vote as a stand-by, nor before it has seen a membership that lists
 /// it. A group that stops while a voter is being added could then never elect a leader, because it
 /// needs the vote of a member that has not learned of its promotion.
 ///

@@ -1,4 +1,4 @@
-/// Works around bugs and gaps in Apache Ratis 3.3.0, by replacing parts of it or through its
+/// Works around bugs and gaps in Apache Ratis 3.3.1, by replacing parts of it or through its
 /// [PrivateFields]. Start with [TornTail] or [VoteResponder]. These further workarounds cannot be
 /// separated from the replication logic and are in `dev.pileus.database.raft`:
 ///

@@ -39,9 +39,9 @@ class RatisVersionTest {
                         """
                         the version of Ratis. Before another one is written here, look through \
                         dev.pileus.database.raft.ratis and all that its package-info names: is it \
-                        still needed, and does it still work? LogWriterIT, VoteResponderIT, \
+                        still needed, and does it still work? CommitSignalIT, VoteResponderIT, \
                         CutShortRolesIT, RolesIT and LatestReadIT tell\
                         """)
-                .isEqualTo("3.3.0");
+                .isEqualTo("3.3.1");
     }
 }
