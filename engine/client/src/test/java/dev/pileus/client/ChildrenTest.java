@@ -42,7 +42,8 @@ class ChildrenTest {
 
     @Test
     void takesTheSnapshotsOfAVolumeFromItsPool() {
-        server.answersError(500, 500, ERROR)
+        server.answersSync("{}")
+                .answersError(500, 500, ERROR)
                 .answersSync(
                         """
                         [{"name": "data", "location": "m1"},
@@ -57,6 +58,20 @@ class ChildrenTest {
                                 "{\"name\": \"data\", \"location\": \"m1\"}", StorageVolume.class);
 
         assertThat(client.volumes().snapshots("local", volume)).containsExactly("b", "a");
+    }
+
+    @Test
+    void doesNotAskLxd50ForTheSnapshotsOfAVolumeOnAnotherMember() {
+        server.answersSync(
+                        "{\"environment\": {\"server\": \"lxd\", \"server_version\": \"5.0.2\", \"server_name\": \"m1\"}}")
+                .answersSync(
+                        "[{\"name\": \"data/a\", \"location\": \"m1\"}, {\"name\": \"data/c\", \"location\": \"m2\"}]");
+        var volume =
+                Json.mapper()
+                        .readValue(
+                                "{\"name\": \"data\", \"location\": \"m2\"}", StorageVolume.class);
+
+        assertThat(client.volumes().snapshots("local", volume)).containsExactly("c");
     }
 
     @Test

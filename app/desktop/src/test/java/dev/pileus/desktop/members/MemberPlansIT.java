@@ -125,7 +125,7 @@ class MemberPlansIT {
                         COMMANDS));
         window.photograph("plan-start-risks");
         assertThat(window.says("db stays stopped")).isTrue();
-        assertThat(window.says("db may stay stopped")).isTrue();
+        assertThat(window.says("db may not run on node1")).isTrue();
     }
 
     @Test

@@ -65,7 +65,8 @@ class RequestRunTest {
 
     /// Scripts a successful copy, and what the server lists afterwards.
     private Script copied(String volumes, String ofOriginal, String ofCopy) {
-        return server.answers("GET " + DATA + "@m1", "{}")
+        return server.answers("GET /1.0", "{}")
+                .answers("GET " + DATA + "@m1", "{}")
                 .answers("GET " + DATA + "/backups@m1", "[]")
                 .begins("POST " + VOLUMES + "@m2", operation("copy", StatusCode.RUNNING, ""))
                 .answers("/1.0/operations/copy/wait", operation("copy", StatusCode.SUCCESS, ""))

@@ -100,9 +100,9 @@ class RollbackPlanTest {
     void treatsACustomVolumeAlike() {
         var data = new Entity.Volume("fast", "default", "data", "m1");
         var request = new VolumeRequest.Revert(data, "s1");
+        answer("/1.0", Map.of());
         answer(DATA + "/snapshots", List.of(taken("data/s1", 1), taken("data/s2", 2)));
         answer(DATA + "/snapshots/s2", taken("s2", 2));
-
         pool("zfs", "", "");
         assertThat(remedy(plan(request)))
                 .isEqualTo(new VolumeRequest.Copy(data, "fast", "data-s1", "m1"));
