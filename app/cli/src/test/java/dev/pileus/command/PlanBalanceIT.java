@@ -88,7 +88,7 @@ class PlanBalanceIT {
     }
 
     @Test
-    void namesTheInstanceThatAKilledRunHasLeftStopped(IncusCluster cluster) throws Exception {
+    void namesAndFinishesTheMoveOfAKilledRun(IncusCluster cluster) throws Exception {
         cluster.tidy();
         var socket = directory.resolve("socket");
         try (var proxy = new GateProxy(socket, cluster.socket("m1"))) {
@@ -105,7 +105,7 @@ class PlanBalanceIT {
             }
             start.drop();
             var stopped = cluster.client("list", "status=stopped", "-c", "n", "-f", "csv");
-            var left = "An interrupted move has left " + stopped + " stopped";
+            var left = "The move of " + stopped + " from m1 to m2 has not ended";
 
             var again = run("apply", file, "--yes");
             var check = run("check", "--connect=unix:" + socket);
@@ -115,8 +115,13 @@ class PlanBalanceIT {
             assertThat(check.status()).as(check.toString()).isEqualTo(2);
             assertThat(check.out()).contains(left);
 
-            cluster.client("start", stopped);
-            cluster.client("stop", "--force", stopped);
+            var finish = directory.resolve("finish.yaml").toString();
+            run("plan", "finish-move", stopped, "--connect=unix:" + socket, "-o", finish);
+            var finished = run("apply", finish, "--yes");
+
+            assertThat(finished.status()).as(finished.toString()).isZero();
+            assertThat(cluster.client("list", stopped, "-c", "sL", "-f", "csv"))
+                    .isEqualTo("RUNNING,m2");
             assertThat(run("check", "--connect=unix:" + socket).out()).doesNotContain(left);
         } finally {
             cluster.tidy();

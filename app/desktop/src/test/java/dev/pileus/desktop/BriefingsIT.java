@@ -63,7 +63,11 @@ class BriefingsIT {
                 assertFailedInstance(window);
 
                 window.act("member.restore", MEMBER);
-                assertReview(window, "restore", "may lose hard links and ACLs", "#plan-cancel");
+                assertReview(
+                        window,
+                        "restore",
+                        "as an archive if it has hard links or ACLs",
+                        "#plan-cancel");
             }
         }
     }
@@ -115,13 +119,13 @@ class BriefingsIT {
         window.awaitSaid("1 instance and 1 port go down until the restore.");
         assertThat(window.saidIn("#plan-effects"))
                 .containsSubsequence("db stays stopped", "192.0.2.10:80 stops answering");
-        var text = String.join(" ", window.saidIn("#plan-dialog"));
-        assertThat(text.strip().split("\\s+")).as(text).hasSizeLessThanOrEqualTo(120);
+        var text = String.join(" ", window.saidIn("#plan-effects"));
+        assertThat(text.strip().split("\\s+")).as(text).hasSizeLessThanOrEqualTo(90);
         for (var language : List.of(Language.JAPANESE, Language.ENGLISH)) {
             Desktop.act(() -> window.console().shell().speak(language));
             Desktop.photograph(window.scene(), "briefing-plan-" + language.code());
             assertThat(window.dialogFits()).isTrue();
-            await("all lines are in sight").until(() -> FxThread.ask(() -> hidden(window) < 1));
+            await("all effects are in sight").until(() -> FxThread.ask(() -> hidden(window) < 1));
         }
         window.click("#effect-why");
         assertThat(window.shows(".grounds")).isTrue();
@@ -133,8 +137,9 @@ class BriefingsIT {
 
     private static double hidden(LiveConsole window) {
         var scroll = (ScrollPane) window.node("#plan-dialog .dialog-scroll");
-        return scroll.getContent().getLayoutBounds().getHeight()
-                - scroll.getViewportBounds().getHeight();
+        var effects = window.node("#plan-effects");
+        return effects.localToScene(effects.getLayoutBounds()).getMaxY()
+                - scroll.localToScene(scroll.getLayoutBounds()).getMaxY();
     }
 
     private static void assertFailedInstance(LiveConsole window) {
@@ -150,7 +155,8 @@ class BriefingsIT {
                 .isPresent();
     }
 
-    /// Launches ten instances on a bridge: one has a forward, and one a local volume.
+    /// Launches ten instances on a bridge: one has a forward, and one a local volume that stays,
+    /// since a profile attaches it.
     private static void launchTen(RealCluster cluster) {
         cluster.members()
                 .forEach(member -> client(cluster, "network create br0 --target " + member.name()));
@@ -166,7 +172,9 @@ class BriefingsIT {
         client(cluster, "network forward create br0 192.0.2.10 --target m1");
         client(cluster, "network forward port add br0 192.0.2.10 tcp 80 10.77.0.10 --target m1");
         client(cluster, "storage volume create default data --target m1");
-        client(cluster, "config device add db data disk pool=default source=data path=/data");
+        client(cluster, "profile create data");
+        client(cluster, "profile device add data data disk pool=default source=data path=/data");
+        client(cluster, "profile add db data");
     }
 
     private static void client(RealCluster cluster, String words) {

@@ -5,18 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.testkit.BareHost;
 import dev.pileus.testkit.SeparateHosts;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Four containers with a file of random data each, on the members of [SeparateHosts].
 final class HostWorkload {
-    /// Stalls each connection after 8 MB, which only the transfer of `db` exceeds.
-    static final String STALL =
+    /// Stalls each connection to one of some addresses after 8 MB, which only the transfer of `db`
+    /// exceeds.
+    private static final String STALL =
             """
             table ip stall {
                 set targets { type ipv4_addr; flags dynamic; }
                 chain outgoing {
                     type filter hook postrouting priority 0;
-                    ct bytes > 8000000 add @targets { ip daddr } drop
+                    ip daddr { %s } ct bytes > 8000000 add @targets { ip daddr } drop
                 }
             }
             """;
@@ -50,6 +52,13 @@ final class HostWorkload {
                         launch("db", "srv-b", 24_000_000),
                         launch("mail", "srv-c", 1000),
                         launch("web", "srv-a", 1000));
+    }
+
+    /// Stalls the transfer of `db` from a host to another, but not the console's search of it.
+    void stallTransferFrom(BareHost source) {
+        var addresses =
+                hosts.servers().stream().map(BareHost::address).collect(Collectors.joining(", "));
+        source.command("nft", "-f", "-").reading(STALL.formatted(addresses)).output();
     }
 
     private Guest launch(String name, String home, int bytes) {

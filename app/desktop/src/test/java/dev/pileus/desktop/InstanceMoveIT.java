@@ -59,7 +59,7 @@ class InstanceMoveIT {
             window.awaitImage("c1", TIMEOUT, image -> !image.instances().isEmpty());
             robot.drag(dotOn(window, "m1"), pointOn(window, "m2"));
             window.awaitSaid("Move c1 to m2");
-            window.awaitSaid("c1 may take up to 30 s to shut down.");
+            window.awaitSaid("c1 may take up to 120 s to shut down.");
             window.photograph("move-plan");
             var summaries = activitySummaries(window);
             window.click("#plan-run");
@@ -75,7 +75,7 @@ class InstanceMoveIT {
             robot.drag(dotOn(window, "m2"), pointOn(window, "m1"));
             window.awaitSaid("Move c1 to m1");
             window.click("#plan-cancel");
-            arrivesButDoesNotStart(window, cluster, folder);
+            startsOnNeitherMember(window, cluster, folder);
             robot.drag(dotOn(window, "m1"), pointOn(window, "m2"));
             window.awaitSaid("Move c1 to m2");
             cluster.client("delete", "--force", "c1");
@@ -96,16 +96,17 @@ class InstanceMoveIT {
         return seen;
     }
 
-    private void arrivesButDoesNotStart(LiveConsole window, RealCluster cluster, Path folder)
+    private void startsOnNeitherMember(LiveConsole window, RealCluster cluster, Path folder)
             throws Exception {
         Files.delete(folder);
         robot.drag(dotOn(window, "m2"), pointOn(window, "m1"));
         window.awaitSaid("Move c1 to m1");
         window.click("#plan-run");
-        window.awaitNotice("c1 is on m1 now, but did not start there.");
+        window.awaitNotice("c1 stays on m2, and did not start there again.");
         window.dismissNotices();
         cluster.awaitStopped("c1");
         Files.createDirectory(folder);
+        cluster.client("move", "c1", "--target", "m1");
         cluster.client("start", "c1");
         window.awaitImage(
                 "c1 on m1",
@@ -126,10 +127,7 @@ class InstanceMoveIT {
                     cluster.member("m2").stateDir().resolve("storage-pools/default/containers/c1");
             Files.createDirectory(inTheWay);
             moveInVain(
-                    window,
-                    cluster,
-                    "move-refused-",
-                    () -> window.awaitSaid("The device data (c1) will not move"));
+                    window, cluster, "move-refused-", () -> window.awaitSaid("with volume data"));
             Files.deleteIfExists(inTheWay);
             window.dismissNotices();
 

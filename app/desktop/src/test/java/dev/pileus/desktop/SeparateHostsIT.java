@@ -134,6 +134,8 @@ class SeparateHostsIT {
 
         void loseTheTargetOfAnEvacuation() {
             var source = hosts.host("srv-b");
+            window.show(open(source));
+            awaitAllWell();
             var target = evacuateUntilStalled(source);
 
             target.powerOff();
@@ -213,7 +215,7 @@ class SeparateHostsIT {
 
         /// Evacuates a member until the transfer of `db` has stalled, and returns its target.
         private BareHost evacuateUntilStalled(BareHost source) {
-            source.command("nft", "-f", "-").reading(HostWorkload.STALL).output();
+            guests.stallTransferFrom(source);
             window.act("member.evacuate", new Entity.Member(source.name()));
             window.click("#plan-run");
             var targets = source.command("nft", "list", "set", "ip", "stall", "targets");

@@ -187,8 +187,8 @@ public record MaintenancePlan(
     public Optional<Phrase> activity() {
         var key =
                 forecast instanceof EvacuationForecast
-                        ? "plan.evacuate.title"
-                        : "plan.restore.title";
+                        ? "activity.evacuating"
+                        : "activity.restoring";
         return Optional.of(Phrase.of(key, forecast.member()))
                 .filter(_ -> !forecast.moves().isEmpty());
     }

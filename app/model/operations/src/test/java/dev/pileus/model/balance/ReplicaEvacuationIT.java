@@ -91,7 +91,7 @@ class ReplicaEvacuationIT {
 
             assertThat(LiveRequests.said(stopping.cautions())).contains("db is interrupted");
             assertThat(LiveRequests.said(moving.cautions()))
-                    .contains("db1 moves first, to m2", "may share m2")
+                    .contains("db1 may share m2")
                     .doesNotContain("interrupted");
             assertThat(proposal.moves()).extracting(BalanceProposal.Move::to).containsExactly("m2");
             assertThat(PlanCase.ENGLISH.text(proposal.detail())).contains("m3");

@@ -106,7 +106,7 @@ class ConnectedRebootIT {
 
             var blocked = blockVolumes(cluster, "web", "idle");
             assertThat(restore(server, plan).ending())
-                    .isInstanceOf(MaintenanceResult.Ending.Failed.class);
+                    .isInstanceOf(MaintenanceResult.Ending.MoveFailed.class);
             assertThat(instances(cluster)).isEqualTo(away).contains("web,RUNNING", "idle,STOPPED");
             for (var path : blocked) {
                 Files.deleteIfExists(path);

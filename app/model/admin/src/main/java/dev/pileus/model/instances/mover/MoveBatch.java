@@ -23,6 +23,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -34,6 +35,7 @@ public final class MoveBatch {
     private static final int AT_ONCE = 3;
 
     private final AtomicBoolean abandoned = new AtomicBoolean();
+    private final AtomicInteger begun = new AtomicInteger();
     private final StepContext context;
     private final Consumer<Phrase> progress;
     private final Semaphore turns = new Semaphore(AT_ONCE, true);
@@ -68,7 +70,9 @@ public final class MoveBatch {
                             .toList();
             var arrival =
                     CompletableFuture.supplyAsync(
-                            () -> earlier.stream().allMatch(CompletableFuture::join) && run(move),
+                            () ->
+                                    earlier.stream().allMatch(CompletableFuture::join)
+                                            && run(move, moves.size()),
                             Thread::startVirtualThread);
             move.services().forEach(service -> lastOfService.put(service, arrival));
             all.add(arrival);
@@ -84,15 +88,17 @@ public final class MoveBatch {
         return new Result(Map.copyOf(downtimes), failures.stream().distinct().toList());
     }
 
-    private boolean run(PlannedMove move) {
+    private boolean run(PlannedMove move, int all) {
         try {
             turns.acquireUninterruptibly();
             try {
                 if (context.isStopped()) {
                     throw new FailedException(Phrase.of("plan.stopped"));
                 }
+                var moving =
+                        Phrase.of("move.moving", InstanceTexts.names(move.instances()), move.to());
                 progress.accept(
-                        Phrase.of("move.moving", InstanceTexts.names(move.instances()), move.to()));
+                        Phrase.of("plan.underway.count", moving, begun.incrementAndGet(), all));
                 downtimes.putAll(new Mover(context, move, bulk).run());
             } finally {
                 turns.release();

@@ -77,6 +77,11 @@ public final class Settlement {
 
     /// Works as [#finish], for a move of which no request is open.
     boolean end() {
+        for (var key : move.fellows()) {
+            if (work.find(key).isEmpty() && !isBetweenNames(key)) {
+                serverCopy(key).ifPresent(copy -> work.rename(InstanceKey.of(copy), key));
+            }
+        }
         var named = named();
         boolean arrived =
                 !named.isEmpty()
@@ -127,6 +132,17 @@ public final class Settlement {
         return work.find(key)
                 .filter(found ->
                         MoveMark.of(found).filter(mark -> mark.id().equals(move.id())).isPresent());
+    }
+
+    private Optional<Instance> serverCopy(InstanceKey key) {
+        return context.server().instances().list().stream()
+                .filter(found -> MoveMark.isServerCopy(InstanceKey.of(found)))
+                .filter(found ->
+                        MoveMark.of(found)
+                                .filter(mark ->
+                                        mark.id().equals(move.id()) && mark.instance().equals(key))
+                                .isPresent())
+                .findFirst();
     }
 
     private static boolean isAmong(InstanceKey key, List<Instance> instances) {
@@ -224,16 +240,32 @@ public final class Settlement {
         if (!arrived.isEmpty()) {
             witness().ifPresent(volume -> volume.setWhole(false));
         }
+        var unstarted = new ArrayList<Phrase>();
         for (var instance : named()) {
             var key = InstanceKey.of(instance);
             if (Replacement.isParked(instance)) {
                 work.update(key, Replacement::unparked);
             }
-            if (markOf(instance).runs() && !instance.isUp()) {
-                work.start(key);
+            try {
+                if (markOf(instance).runs() && !instance.isUp()) {
+                    work.start(key);
+                }
+            } catch (ClientException | FailedException failure) {
+                if (OperationWatch.mayHaveTakenEffect(failure)) {
+                    throw failure;
+                }
+                unstarted.add(
+                        Phrase.of(
+                                "move.notStarted.home",
+                                key.title(),
+                                move.from(),
+                                ErrorTexts.of(failure)));
             }
         }
         cleanUp(move.from());
+        if (!unstarted.isEmpty()) {
+            throw new EndedException(new Phrase.Joined(" ", unstarted));
+        }
     }
 
     private void returnToSource(InstanceKey key, boolean arrived) {
@@ -264,6 +296,9 @@ public final class Settlement {
             for (var key : move.fellows()) {
                 ours(move.copy(key)).ifPresent(copy -> deleteRedundant(copy, key));
                 ours(move.aside(key)).ifPresent(original -> deleteRedundant(original, key));
+                if (member.equals(move.from())) {
+                    serverCopy(key).ifPresent(copy -> deleteRedundant(copy, key));
+                }
             }
             if (!named.isEmpty()) {
                 move.volumes()
@@ -289,7 +324,7 @@ public final class Settlement {
     /// Deletes a copy or an original that has not run, if the instance itself exists.
     private void deleteRedundant(Instance redundant, InstanceKey instance) {
         var key = InstanceKey.of(redundant);
-        boolean isCopy = key.equals(move.copy(instance));
+        boolean isCopy = !key.equals(move.aside(instance));
         new MoveExport(context, move, ExportSource.instance(key.project(), key.name())).discard();
         if (work.find(instance).isEmpty()
                 || redundant.isUp()

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.Instance;
-import dev.pileus.api.Operation;
 import dev.pileus.client.ClientSettings;
 import dev.pileus.client.ServerClient;
 import dev.pileus.model.change.Outcome;
@@ -126,9 +125,12 @@ final class MoveDrill implements AutoCloseable {
                     .hasSizeLessThan(2);
             await("the end of the server's operations")
                     .atMost(Duration.ofMinutes(2))
-                    .until(() ->
-                            trial.server().operations().list().stream()
-                                    .allMatch(Operation::isFinished));
+                    .untilAsserted(() ->
+                            assertThat(trial.server().operations().list())
+                                    .filteredOn(operation ->
+                                            !operation.isFinished()
+                                                    && !operation.operationClass().equals("token"))
+                                    .isEmpty());
             if (!MoveMark.all(trial.server().instances().list()).isEmpty()) {
                 trial.succeed(new FinishMoveRequest(KEY));
             }

@@ -63,7 +63,8 @@ class ForecastIT {
                 }
                 assertThat(trial.takeMismatches()).isEmpty();
                 assertThat(tally.toString())
-                        .contains("fault/may fail/failed=1, fault/will fail/failed=6");
+                        .contains(
+                                "fault/may fail/failed=1, fault/no alarm/succeeded=1, fault/will fail/failed=5");
             }
         }
     }

@@ -14,6 +14,7 @@ import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.UserImpact;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
+import dev.pileus.model.forecast.maintenance.InstanceForecast;
 import dev.pileus.model.forecast.maintenance.RestoreForecast;
 import dev.pileus.model.members.maintenance.MaintenanceProgress.Stage;
 import dev.pileus.model.members.maintenance.MaintenanceResult.Ending;
@@ -29,6 +30,7 @@ import dev.pileus.testkit.RealIncus6;
 import dev.pileus.testkit.RealLxd;
 import dev.pileus.testkit.RealPileus;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -132,9 +134,9 @@ class MaintenanceRunIT {
             }
         }
 
-        /// Projects are handled in the order of their creation, which nobody tells.
+        /// The server would take projects in the order of their creation, which it does not tell.
         @Test
-        void namesEachPossibleTargetWhereTheOrderIsUnknown(@OwnCluster IncusCluster cluster) {
+        void namesOneTargetWhateverTheOrderOfProjects(@OwnCluster IncusCluster cluster) {
             try (var server = Peers.overSocket(cluster, "m2")) {
                 project(cluster, "zz", "z1");
                 project(cluster, "aa", "a1", "a2");
@@ -143,13 +145,13 @@ class MaintenanceRunIT {
                 assertThat(destinations(plan))
                         .extracting(tuple -> tuple.toList().get(1))
                         .containsExactly(
-                                new Destination.OneOf(List.of("m2", "m3")),
-                                new Destination.OneOf(List.of("m2", "m3")),
+                                new Destination.MovesTo("m2"),
+                                new Destination.MovesTo("m3"),
                                 new Destination.MovesTo("m2"));
                 var result = new MaintenanceRun(server).carryOut(plan);
 
                 wentAsPlanned(result);
-                assertThat(locations(result)).isEqualTo(Map.of("z1", "m2", "a1", "m3", "a2", "m2"));
+                assertThat(locations(result)).isEqualTo(Map.of("a1", "m2", "a2", "m3", "z1", "m2"));
             }
         }
 
@@ -226,21 +228,21 @@ class MaintenanceRunIT {
                         .containsExactly(
                                 UserImpact.RESTARTS,
                                 UserImpact.STOPPED_BY_FAILURE,
-                                UserImpact.STOPPED_BY_FAILURE,
+                                UserImpact.RESTARTS,
                                 UserImpact.STOPPED_BY_FAILURE);
                 assertThat(result.instances())
                         .extracting(one -> one.instance().name(), InstanceResult::verdict)
-                        .containsExactly(
+                        .containsExactlyInAnyOrder(
                                 tuple("a1", Verdict.AS_PLANNED),
                                 tuple("a2", Verdict.LEFT_STOPPED),
-                                tuple("a3", Verdict.LEFT_STOPPED),
+                                tuple("a3", Verdict.AS_PLANNED),
                                 tuple("a4", Verdict.LEFT_STOPPED));
                 assertThat(cluster.incus("list", "-f", "csv", "-c", "nsL"))
                         .isEqualTo(
                                 """
                                 a1,RUNNING,m3
                                 a2,STOPPED,m1
-                                a3,STOPPED,m1
+                                a3,RUNNING,m3
                                 a4,STOPPED,m1\
                                 """);
             }
@@ -349,16 +351,16 @@ class MaintenanceRunIT {
         }
 
         @Test
-        void endsAtAContainerThatShouldMoveLive(LxdCluster cluster) {
+        void failsAtAContainerThatShouldMoveLive(LxdCluster cluster) {
             try (var server = Peers.overSocket(cluster, "m1")) {
                 cluster.launch("a1", "m2", "-c", "cluster.evacuate=live-migrate");
                 cluster.launch("a2", "m2");
                 var result = new MaintenanceRun(server).carryOut(evacuation(server, "m2"));
 
-                assertThat(result.ending()).isInstanceOf(Ending.Failed.class);
+                assertThat(result.ending()).isInstanceOf(Ending.MoveFailed.class);
                 assertThat(result.instances())
                         .extracting(InstanceResult::verdict)
-                        .containsExactly(Verdict.NOT_MOVED, Verdict.NOT_MOVED);
+                        .containsExactly(Verdict.NOT_MOVED, Verdict.AS_PLANNED);
             } finally {
                 cluster.tidy();
             }
@@ -376,6 +378,7 @@ class MaintenanceRunIT {
 
     private static List<Tuple> destinations(EvacuationForecast plan) {
         return plan.instances().stream()
+                .sorted(Comparator.comparing(InstanceForecast::instance))
                 .map(one -> tuple(one.instance(), one.destination(), one.meanwhile()))
                 .toList();
     }

@@ -81,9 +81,13 @@ final class StartFaults {
         }
         cluster.launch(PROBE, member, "-s", POOL, "-n", NETWORK, "-c", "cluster.evacuate=migrate");
         if (fault == Fault.MISSING_VOLUME) {
+            // The volume of a profile does not go with its instances.
             members.forEach(one -> volume("create", one));
+            cluster.client("profile", "create", PROBE);
             attach();
+            cluster.client("profile", "add", PROBE, PROBE);
             repairs.push(() -> members.forEach(one -> volume("delete", one)));
+            repairs.push(() -> cluster.client("profile", "delete", PROBE));
         }
     }
 
@@ -92,7 +96,7 @@ final class StartFaults {
         var disk = disk(member);
         switch (fault) {
             case MISSING_VOLUME -> {
-                cluster.client("config", "device", "remove", PROBE, "data");
+                cluster.client("profile", "device", "remove", PROBE, "data");
                 volume("delete", member);
                 attach();
                 repairs.push(() -> volume("create", member));
@@ -157,7 +161,7 @@ final class StartFaults {
 
     private void attach() {
         cluster.client(
-                "config",
+                "profile",
                 "device",
                 "add",
                 PROBE,

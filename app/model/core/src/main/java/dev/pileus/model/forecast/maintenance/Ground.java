@@ -2,6 +2,7 @@ package dev.pileus.model.forecast.maintenance;
 
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.Doubt;
+import dev.pileus.model.forecast.move.MoveMark;
 import java.util.List;
 
 /// A reason against a reboot, or a side effect of it.
@@ -15,6 +16,9 @@ public sealed interface Ground {
 
     /// The member is being evacuated or restored.
     record Underway() implements Ground {}
+
+    /// A console is moving an instance from or to the member, in many operations of the server.
+    record Moving(MoveMark mark) implements Ground {}
 
     /// The member has running instances, and obstacles prevent its evacuation.
     record CannotBeEvacuated(List<Obstacle> obstacles) implements Ground {

@@ -19,6 +19,7 @@ import dev.pileus.model.forecast.ServiceDoubts;
 import dev.pileus.model.forecast.UserImpact;
 import dev.pileus.model.forecast.maintenance.MemberVerdict.Answer;
 import dev.pileus.model.forecast.maintenance.MemberVerdict.Aspect;
+import dev.pileus.model.forecast.move.MoveMark;
 import dev.pileus.model.forecast.start.Hazard;
 import dev.pileus.model.forecast.start.StartRisk;
 import dev.pileus.model.hosts.services.HostServices;
@@ -140,6 +141,9 @@ final class RebootReader {
             return Aspect.of(Answer.WAIT, new Ground.Underway());
         }
         var grounds = new ArrayList<Ground>();
+        MoveMark.all(image.instancesOn(name)).stream()
+                .filter(mark -> !mark.isAbandoned(image.takenAt()))
+                .forEach(mark -> grounds.add(new Ground.Moving(mark)));
         MemberOperations.unfinished(image, name)
                 .forEach(one -> grounds.add(new Ground.RunningOperation(one.description())));
         return new Aspect(grounds.isEmpty() ? evacuation(grounds) : Answer.WAIT, grounds);

@@ -108,10 +108,17 @@ public record MoveMark(
                     .map(text -> Json.mapper().readValue(text, MoveMark.class))
                     .filter(mark -> mark.fellows.contains(mark.instance))
                     .filter(mark ->
-                            List.of(mark.instance, mark.copy(), mark.aside()).contains(key));
+                            List.of(mark.instance, mark.copy(), mark.aside()).contains(key)
+                                    || isServerCopy(key));
         } catch (JacksonException unreadable) {
             return Optional.empty();
         }
+    }
+
+    /// Returns whether a name is that of the copy which LXD 5.0 makes for its own move. It deletes
+    /// the original once that copy is whole, and then renames it.
+    public static boolean isServerCopy(InstanceKey key) {
+        return key.name().startsWith("lxd-move-of-");
     }
 
     /// Returns one mark for each move that has not ended, the one that tells its latest state.

@@ -76,6 +76,8 @@ public final class RebootWords {
 
             case Ground.RunningOperation(String description) ->
                     Phrase.of("inspector.reboot.operation", description);
+            case Ground.Moving(var mark) ->
+                    Phrase.of("move.reboot", mark.instance().title(), mark.from(), mark.to());
             case Ground.Underway() -> Phrase.of("inspector.reboot.underway");
 
             case Ground.CannotBeEvacuated(var _) -> Phrase.of("inspector.reboot.stuck");

@@ -11,7 +11,10 @@ import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.forecast.Verdicts;
 import dev.pileus.model.forecast.maintenance.MemberVerdict.Answer;
+import dev.pileus.model.forecast.move.MoveMark;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +23,22 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class MemberVerdictTest {
     private static final List<InstanceKey> A = List.of(new InstanceKey("default", "a"));
+    private static final MoveMark MOVE =
+            new MoveMark(
+                    "1",
+                    A.getFirst(),
+                    "m4",
+                    "m1",
+                    A,
+                    List.of(),
+                    true,
+                    Instant.EPOCH,
+                    Map.of(),
+                    Map.of(),
+                    "admin@desk",
+                    1,
+                    Instant.EPOCH,
+                    Instant.parse("2999-01-01T00:00:00Z"));
 
     static Stream<Arguments> members() {
         return Stream.of(
@@ -77,6 +96,12 @@ class MemberVerdictTest {
                         "m4",
                         Answer.WAIT,
                         List.of(new Ground.Underway())),
+                arguments(
+                        "between two operations of a move",
+                        four().add(running("a").on("m4").with(MoveMark.KEY, MOVE.text())),
+                        "m4",
+                        Answer.WAIT,
+                        List.of(new Ground.Moving(MOVE))),
                 arguments(
                         "with work",
                         four().operation("m4", "Downloading image"),

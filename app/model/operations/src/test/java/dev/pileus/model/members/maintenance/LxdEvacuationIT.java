@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.MemberRole;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.expected.InstanceResult.Verdict;
 import dev.pileus.model.cluster.Peers;
 import dev.pileus.model.cluster.live.FreshImage;
@@ -12,7 +13,9 @@ import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.MemberVerdict;
+import dev.pileus.model.forecast.move.MoveMark;
 import dev.pileus.model.health.checks.HealthChecks;
+import dev.pileus.model.instances.mover.Settlement;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.LxdCluster;
 import dev.pileus.testkit.OwnCluster;
@@ -50,7 +53,7 @@ class LxdEvacuationIT {
     }
 
     @Test
-    void anInstanceThatIsMissingAfterAFailedMoveCanBeRenamed(@OwnCluster LxdCluster cluster)
+    void anInstanceThatAFailedMoveHasRenamedGetsItsNameBack(@OwnCluster LxdCluster cluster)
             throws IOException, InterruptedException {
         try (var server = Peers.overSocket(cluster, "m1")) {
             cluster.launch("web", "m2", "-c", QUICK_STOP);
@@ -69,15 +72,16 @@ class LxdEvacuationIT {
                     new MaintenanceRun(server)
                             .carryOut(EvacuationForecast.of(image, "m2", EvacuationMode.AUTOMATIC));
 
-            assertThat(result.ending()).isInstanceOf(MaintenanceResult.Ending.Failed.class);
+            assertThat(result.ending()).isInstanceOf(MaintenanceResult.Ending.MoveFailed.class);
             Files.deleteIfExists(obstacle);
             var name = cluster.lxc("list", "-f", "csv", "-c", "n");
             if (cluster.lxc("version").contains("Server version: 5.0.2")) {
                 assertThat(result.instances().getFirst().verdict()).isEqualTo(Verdict.GONE);
                 assertThat(name).startsWith("lxd-move-of");
-                cluster.lxc("rename", name, "web");
+                var mark = MoveMark.all(server.instances().list()).getFirst();
+                new Settlement(StepContext.detached(server), mark).finish();
             }
-            assertThat(cluster.lxc("file", "pull", "web/data", "-")).isEqualTo("kept");
+            assertThat(cluster.lxc("exec", "web", "--", "cat", "/data")).isEqualTo("kept");
         }
     }
 
