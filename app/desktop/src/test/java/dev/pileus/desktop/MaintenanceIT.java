@@ -230,7 +230,7 @@ class MaintenanceIT {
     private static boolean works(LiveConsole window, String title) {
         return FxThread.ask(() -> {
             var messages = window.console().shell().messages().get();
-            return window.console().activity().work().stream()
+            return window.console().activity().plans().stream()
                     .anyMatch(work -> messages.text(work.title()).equals(title));
         });
     }

@@ -10,6 +10,7 @@ import dev.pileus.client.Accepted;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.InstanceCalls;
 import dev.pileus.model.archives.InstanceOverrides;
+import dev.pileus.model.change.OperationWatch;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.cluster.InstanceKey;
@@ -28,7 +29,7 @@ public record InstanceWork(StepContext context) {
 
     /// How long a server may report an instance as running after its start has failed.
     private static final Retry CLEAN_UP =
-            Retry.every(Duration.ofMillis(200)).within(Duration.ofSeconds(30));
+            Retry.every(Duration.ofMillis(200)).within(Duration.ofSeconds(15));
 
     public Instance read(InstanceKey key) {
         return calls().get(key.project(), key.name()).value();
@@ -99,8 +100,12 @@ public record InstanceWork(StepContext context) {
                                 new InstanceStateChange("start", 0, false, false)));
     }
 
-    void awaitStopped(InstanceKey key) {
-        CLEAN_UP.until(() -> !read(key).isUp());
+    /// Repeats a request that a server refuses while it clears up after a failed start.
+    void onceStopped(Runnable request) {
+        CLEAN_UP.run(
+                request,
+                RuntimeException.class,
+                failure -> !OperationWatch.mayHaveTakenEffect(failure));
     }
 
     /// Has the server move a stopped instance.

@@ -205,7 +205,7 @@ public final class Settlement {
                                     words));
                 }
                 if (untouched) {
-                    work.awaitStopped(key);
+
                     takeBack(true);
                     throw new EndedException(
                             Phrase.of(
@@ -271,13 +271,13 @@ public final class Settlement {
     private void returnToSource(InstanceKey key, boolean arrived) {
         if (ours(move.aside(key)).isEmpty()) {
             if (arrived) {
-                work.move(key, move.from());
+                work.onceStopped(() -> work.move(key, move.from()));
             }
             return;
         }
         if (arrived) {
-            work.set(key, _ -> Replacement.PARKING);
-            work.rename(key, move.copy(key));
+            work.onceStopped(() -> work.set(key, _ -> Replacement.PARKING));
+            work.onceStopped(() -> work.rename(key, move.copy(key)));
         }
         if (work.find(key).isEmpty()) {
             work.rename(move.aside(key), key);

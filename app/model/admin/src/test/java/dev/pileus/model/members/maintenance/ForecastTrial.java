@@ -201,8 +201,26 @@ public final class ForecastTrial implements AutoCloseable {
             compareEnding(plan, result);
         }
         var now = settling.instances();
-        plan.instances()
-                .forEach(one -> compare(member, one, Optional.ofNullable(now.get(one.key()))));
+        // After a move that may fail has failed, the other instances must be as they were.
+        boolean unreached =
+                !result.completed()
+                        && plan.instances().stream()
+                                .anyMatch(one ->
+                                        one.meanwhile() == UserImpact.NOT_PREDICTABLE
+                                                && isOn(
+                                                        Optional.ofNullable(now.get(one.key())),
+                                                        List.of(member))
+                                                && plan.move(one.key()).isPresent());
+        for (var one : plan.instances()) {
+            var found = Optional.ofNullable(now.get(one.key()));
+            if (unreached && plan.move(one.key()).isEmpty()) {
+                expect(
+                        isOn(found, List.of(member)) && found.get().isUp() == one.running(),
+                        one + " was touched");
+            } else {
+                compare(member, one, found);
+            }
+        }
         if (image.server().has("clustering_evacuation_force")) {
             // This server reassigns the database roles in an evacuation.
             var promised = plan.quorum().afterwards();
