@@ -10,19 +10,6 @@ import java.util.stream.Stream;
 
 /// Four containers with a file of random data each, on the members of [SeparateHosts].
 final class HostWorkload {
-    /// Stalls each connection to one of some addresses after 8 MB, which only the transfer of `db`
-    /// exceeds.
-    private static final String STALL =
-            """
-            table ip stall {
-                set targets { type ipv4_addr; flags dynamic; }
-                chain outgoing {
-                    type filter hook postrouting priority 0;
-                    ip daddr { %s } ct bytes > 8000000 add @targets { ip daddr } drop
-                }
-            }
-            """;
-
     /// Prints the checksum and name of the file of each container that runs on a host.
     private static final String RUNNING =
             """
@@ -54,11 +41,22 @@ final class HostWorkload {
                         launch("web", "srv-a", 1000));
     }
 
-    /// Stalls the transfer of `db` from a host to another, but not the console's search of it.
+    /// Stalls each connection to another host after 8 MB, which only the transfer of `db` exceeds.
     void stallTransferFrom(BareHost source) {
         var addresses =
                 hosts.servers().stream().map(BareHost::address).collect(Collectors.joining(", "));
-        source.command("nft", "-f", "-").reading(STALL.formatted(addresses)).output();
+        var rules =
+                """
+                table ip stall {
+                    set targets { type ipv4_addr; flags dynamic; }
+                    chain outgoing {
+                        type filter hook postrouting priority 0;
+                        ip daddr { %s } ct bytes > 8000000 add @targets { ip daddr } drop
+                    }
+                }
+                """
+                        .formatted(addresses);
+        source.command("nft", "-f", "-").reading(rules).output();
     }
 
     private Guest launch(String name, String home, int bytes) {
