@@ -26,7 +26,7 @@ record Newcomers(StepContext context, EvacuationForecast forecast) {
 
     /// Returns the moves of the instances that the plan does not expect here by now; blocks.
     ///
-    /// @throws FailedException if one would suffer more than a restart, to which nobody has agreed
+    /// @throws FailedException if one would suffer more than a restart, which the plan did not name
     List<PlannedMove> moves() throws InterruptedException {
         var staying =
                 forecast.instances().stream()
