@@ -18,8 +18,8 @@ import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.instances.move.ReplicaReadiness;
+import dev.pileus.model.members.maintenance.CarriedVolumeSizes;
 import dev.pileus.model.members.maintenance.DisplacedInstances;
-import dev.pileus.model.members.maintenance.VolumeSizes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +71,7 @@ public sealed interface MemberRequest extends PlanRequest {
             var needs = new ArrayList<Need<?>>();
             if (Quorum.of(image).holds()) {
                 needs.addAll(ReplicaReadiness.of(image.instancesOn(member).stream()));
-                VolumeSizes.of(image, member).ifPresent(needs::add);
+                CarriedVolumeSizes.of(image, member).ifPresent(needs::add);
             }
             return needs;
         }
@@ -80,7 +80,7 @@ public sealed interface MemberRequest extends PlanRequest {
         public PlannedChange draft(PlanFacts facts) {
             var image = ReplicaReadiness.inform(facts);
             var forecast = EvacuationForecast.of(image, member, mode, facts.remote(), staying);
-            var large = VolumeSizes.effects(facts, forecast, this::leaving);
+            var large = CarriedVolumeSizes.effects(facts, forecast, this::leaving);
             return MaintenancePlan.evacuation(image, forecast, facts.commands(), large)
                     .orRefused(image);
         }

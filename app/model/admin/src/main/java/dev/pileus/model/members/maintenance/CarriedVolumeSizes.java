@@ -27,13 +27,13 @@ import java.util.stream.Collectors;
 
 /// Reads the size of the local volumes that an evacuation would copy. Its value lacks those that
 /// the server does not measure, as on `dir`, or on btrfs without quotas.
-public record VolumeSizes(String member, Set<AttachedVolume> volumes)
+public record CarriedVolumeSizes(String member, Set<AttachedVolume> volumes)
         implements Need<Map<AttachedVolume, Long>> {
     /// From this size on the plan offers to leave an instance stopped instead.
     private static final long LARGE = 10L << 30;
 
     /// Returns the need of a member's evacuation; empty if no instance there has a local volume.
-    public static Optional<VolumeSizes> of(ClusterImage image, String member) {
+    public static Optional<CarriedVolumeSizes> of(ClusterImage image, String member) {
         var volumes =
                 image.instancesOn(member).stream()
                         .flatMap(instance ->
@@ -42,7 +42,7 @@ public record VolumeSizes(String member, Set<AttachedVolume> volumes)
                                         .values()
                                         .stream())
                         .collect(Collectors.toUnmodifiableSet());
-        return Optional.of(new VolumeSizes(member, volumes)).filter(_ -> !volumes.isEmpty());
+        return Optional.of(new CarriedVolumeSizes(member, volumes)).filter(_ -> !volumes.isEmpty());
     }
 
     @Override
