@@ -3,6 +3,7 @@ package dev.pileus.runtime.images;
 import dev.pileus.api.Json;
 import dev.pileus.runtime.SeparateJvm;
 import io.pebbletemplates.pebble.PebbleEngine;
+import io.pebbletemplates.pebble.error.ClassAccessException;
 import io.pebbletemplates.pebble.error.PebbleException;
 import io.pebbletemplates.pebble.extension.AbstractExtension;
 import io.pebbletemplates.pebble.extension.Function;
@@ -90,6 +91,10 @@ final class TemplateLanguage {
             var text = new StringWriter();
             engine.getLiteralTemplate(rewritten).evaluate(text, values);
             return text.toString();
+        } catch (ClassAccessException e) {
+            // Pebble's message has the Java signature, which means nothing to a template's author.
+            throw new IOException(
+                    "A template cannot call methods (line %d)".formatted(e.getLineNumber()), e);
         } catch (PebbleException e) {
             throw new IOException(e.getMessage(), e);
         } catch (RuntimeException e) {

@@ -67,6 +67,13 @@ class TemplateLanguageTest {
     }
 
     @Test
+    void namesTheLineThatCallsAMethod() {
+        assertThatIOException()
+                .isThrownBy(() -> language.render("a\n{{ container.name.repeat(9) }}", VALUES))
+                .withMessage("A template cannot call methods (line 2)");
+    }
+
+    @Test
     void callsNothing() {
         for (var attempt :
                 new String[] {
