@@ -6,6 +6,8 @@ import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.power.ReadinessCheck;
 import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.ParallelReads;
+import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.forecast.move.PlannedMove;
 import dev.pileus.model.forecast.status.InstanceTexts;
 import dev.pileus.model.text.Phrase;
@@ -56,6 +58,30 @@ public final class MoveBatch {
         this.progress = progress;
     }
 
+    /// Works as [#run], but moves nothing if one of the moves is certain to be refused, or if their
+    /// volumes together lack room.
+    public Result runUnlessHindered(List<PlannedMove> moves) throws InterruptedException {
+        if (moves.size() > 1) {
+            progress.accept(Phrase.of("move.checking"));
+            var capabilities = Capabilities.of(context.server().server().get());
+            var room = new NeededRoom();
+            ParallelReads.forEach(moves, AT_ONCE, move -> check(move, capabilities, room));
+            if (!failures.isEmpty()) {
+                return result();
+            }
+            room.require(context.server());
+        }
+        return run(moves);
+    }
+
+    private void check(PlannedMove move, Capabilities capabilities, NeededRoom room) {
+        try {
+            new Mover(context, move).check(capabilities, room);
+        } catch (ClientException | FailedException failure) {
+            failures.add(ErrorTexts.of(failure));
+        }
+    }
+
     /// Blocks until all moves have ended.
     ///
     /// @throws InterruptedException at once; the moves are then cancelled, and end by themselves
@@ -85,6 +111,10 @@ public final class MoveBatch {
         } catch (ExecutionException unexpected) {
             throw new IllegalStateException(unexpected.getCause());
         }
+        return result();
+    }
+
+    private Result result() {
         return new Result(Map.copyOf(downtimes), failures.stream().distinct().toList());
     }
 

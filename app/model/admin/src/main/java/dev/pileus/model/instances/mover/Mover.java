@@ -68,6 +68,20 @@ public final class Mover {
         work = new InstanceWork(context);
     }
 
+    /// Fails if the move would be refused, as far as that shows without any change. Blocks.
+    void check(Capabilities capabilities, NeededRoom room) {
+        var instances = planned.instances().stream().map(work::read).toList();
+        if (MoveMark.all(instances).isEmpty() && !hasArrived(instances)) {
+            instances.forEach(this::requireMovable);
+            var mark = MoveMark.own(id, planned, instances.getFirst(), now());
+            new MoveCheck(context, mark, capabilities, instances).ahead(planned, room);
+        }
+    }
+
+    private boolean hasArrived(List<Instance> instances) {
+        return instances.stream().allMatch(instance -> instance.location().equals(planned.to()));
+    }
+
     /// Blocks until the instances are on the target; does nothing if they are there already.
     ///
     /// @return how long each instance that restarts was down, from the request to shut it down
@@ -75,7 +89,7 @@ public final class Mover {
     /// @throws FailedException or [ClientException] if the move has not ended as planned
     public Map<InstanceKey, Duration> run() {
         var instances = read();
-        if (instances.stream().anyMatch(instance -> !instance.location().equals(planned.to()))) {
+        if (!hasArrived(instances)) {
             instances.forEach(this::requireMovable);
             MoveMark.during(id, () -> move(instances));
         }

@@ -20,16 +20,15 @@ import java.util.stream.Stream;
 ///
 /// @param mark that of the instance
 record Replacement(InstanceWork work, MoveMark mark) {
-    private static final String PARKED = "user.pileus.move.parked";
     private static final String PROTECTED = "security.protection.delete";
 
     static final Map<String, String> PARKING =
-            Map.of(PARKED, "true", "boot.autostart", "false", PROTECTED, "false");
+            Map.of(MoveMark.PARKED, "true", "boot.autostart", "false", PROTECTED, "false");
 
     private static final String BARE = "bare";
 
     /// The further key of a copy that gets its identity and volumes only with its name.
-    static final Map<String, String> BARE_COPY = Map.of(PARKED, BARE);
+    static final Map<String, String> BARE_COPY = Map.of(MoveMark.PARKED, BARE);
 
     /// The keys that a rename changes, so that the guest would set itself up again.
     private static final List<String> RESET_BY_RENAME =
@@ -49,11 +48,11 @@ record Replacement(InstanceWork work, MoveMark mark) {
     /// Returns whether a parked instance is a refreshed copy, which lacks its original's identity
     /// and volumes.
     static boolean isBare(Instance parked) {
-        return BARE.equals(parked.config().get(PARKED));
+        return BARE.equals(parked.config().get(MoveMark.PARKED));
     }
 
     static boolean isParked(Instance instance) {
-        return instance.config().containsKey(PARKED);
+        return instance.config().containsKey(MoveMark.PARKED);
     }
 
     /// Returns the definition that a parked instance had before the move.

@@ -79,6 +79,7 @@ public final class Settlement {
     boolean end() {
         for (var key : move.fellows()) {
             if (work.find(key).isEmpty() && !isBetweenNames(key)) {
+                requireNotRenamed(key);
                 serverCopy(key).ifPresent(copy -> work.rename(InstanceKey.of(copy), key));
             }
         }
@@ -95,6 +96,20 @@ public final class Settlement {
             takeBack(false);
         }
         return arrived;
+    }
+
+    /// Only the user knows whether a renamed instance is the one to keep.
+    private void requireNotRenamed(InstanceKey key) {
+        var all = context.server().instances().list();
+        for (var found : all) {
+            if (MoveMark.ofRenamed(found, all).filter(mark -> isMarkOf(key, mark)).isPresent()) {
+                throw new FailedException(Phrase.of("move.renamed", key.title(), found.name()));
+            }
+        }
+    }
+
+    private boolean isMarkOf(InstanceKey key, MoveMark mark) {
+        return mark.id().equals(move.id()) && mark.instance().equals(key);
     }
 
     /// Records that the volumes on the target are whole, once the instances are there too. Without
@@ -137,11 +152,7 @@ public final class Settlement {
     private Optional<Instance> serverCopy(InstanceKey key) {
         return context.server().instances().list().stream()
                 .filter(found -> MoveMark.isServerCopy(InstanceKey.of(found)))
-                .filter(found ->
-                        MoveMark.of(found)
-                                .filter(mark ->
-                                        mark.id().equals(move.id()) && mark.instance().equals(key))
-                                .isPresent())
+                .filter(found -> MoveMark.of(found).filter(mark -> isMarkOf(key, mark)).isPresent())
                 .findFirst();
     }
 
@@ -205,7 +216,6 @@ public final class Settlement {
                                     words));
                 }
                 if (untouched) {
-
                     takeBack(true);
                     throw new EndedException(
                             Phrase.of(

@@ -141,7 +141,12 @@ public record MaintenanceRunner(
         if (moves.isEmpty()) {
             return;
         }
-        var result = new MoveBatch(context, progress).run(moves);
+        // A restore brings back what it can, but half an evacuation would be of no use.
+        var batch = new MoveBatch(context, progress);
+        var result =
+                forecast instanceof EvacuationForecast
+                        ? batch.runUnlessHindered(moves)
+                        : batch.run(moves);
         downtimes.putAll(result.downtimes());
         progress.accept(Phrase.of("plan.running"));
         if (!result.failures().isEmpty()) {

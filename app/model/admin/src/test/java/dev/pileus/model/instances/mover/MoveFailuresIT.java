@@ -204,7 +204,7 @@ class MoveFailuresIT {
         assertThat(MoveTrial.text(outcome)).contains("nothing was deleted");
         assertThat(trial.volumes("default")).hasSize(2);
         removeWithVolume("m2");
-        cluster.client("storage", "volume", "delete", "default", "rows", "--target", "m3");
+        volume("delete", "m3");
     }
 
     @Test
@@ -219,9 +219,75 @@ class MoveFailuresIT {
         assertRuns("web", "m2");
     }
 
+    @Test
+    void aTakenVolumeNameEndsAnEvacuationBeforeAnyInstanceStops() {
+        cluster.launch("app", "m2");
+        launchWithVolume();
+        var started = trial.instance("app").lastUsedAt();
+        var plan = trial.plan(MoveTrial.evacuation("m2"));
+        var targets = List.of("m1", "m3");
+        targets.forEach(member -> volume("create", member));
+
+        assertThat(MoveTrial.text(MoveTrial.run(console, plan)))
+                .contains("already has a volume default/rows");
+
+        assertRuns("app", "m2");
+        assertThat(trial.instance("app").lastUsedAt()).isEqualTo(started);
+        removeWithVolume("m2");
+        targets.forEach(member -> volume("delete", member));
+    }
+
+    @Test
+    @ExtendWith(DebianImage.class)
+    void hardLinksThatNothingKeepsEndAnEvacuationBeforeAnyInstanceStops() {
+        cluster.client("project", "set", "default", "limits.instances=9");
+        try {
+            cluster.launch("app", "m2", "-c", "cluster.evacuate=migrate");
+            cluster.client("image", "import", DebianImage.TARBALL.toString(), "--alias", "debian");
+            cluster.client("launch", "debian", "web", "--target", "m2", "-q");
+            cluster.client("exec", "web", "--", "ln", "/etc/passwd", "/twin");
+            var started = trial.instance("app").lastUsedAt();
+
+            assertThat(MoveTrial.text(trial.run(MoveTrial.evacuation("m2"))))
+                    .contains("web may have hard links or ACLs", "restricted or has limits");
+
+            assertRuns("app", "m2");
+            assertThat(trial.instance("app").lastUsedAt()).isEqualTo(started);
+        } finally {
+            cluster.client("project", "unset", "default", "limits.instances");
+            cluster.client("image", "delete", "debian");
+        }
+    }
+
+    @Test
+    void anInstanceThatIsRenamedInItsMoveIsReportedUntilItHasItsNameBack() {
+        launchWithVolume();
+        cluster.client("config", "set", "db", "boot.autostart=true");
+        var plan = trial.plan(MoveTrial.move("db", "m3"));
+        var killed = new AtomicBoolean();
+        proxy.admit(request ->
+                !killed.compareAndExchange(false, request.startsWith("POST /1.0/instances/db?"))
+                        && !killed.get());
+        MoveTrial.run(console, plan);
+        cluster.client("rename", "db", "other");
+        var finish = new FinishMoveRequest(new InstanceKey("default", "db"));
+
+        assertThat(MoveTrial.text(trial.run(finish))).contains("db was renamed to other");
+
+        cluster.client("rename", "other", "db");
+        trial.succeed(finish);
+        assertRuns("db", "m2");
+        assertThat(trial.instance("db").config()).containsEntry("boot.autostart", "true");
+        removeWithVolume("m2");
+    }
+
+    private void volume(String verb, String member) {
+        cluster.client("storage", "volume", verb, "default", "rows", "--target", member);
+    }
+
     private void launchWithVolume() {
         cluster.launch("db", "m2");
-        cluster.client("storage", "volume", "create", "default", "rows", "--target", "m2");
+        volume("create", "m2");
         cluster.client(
                 "config",
                 "device",
@@ -236,7 +302,7 @@ class MoveFailuresIT {
 
     private void removeWithVolume(String member) {
         cluster.client("delete", "--force", "db");
-        cluster.client("storage", "volume", "delete", "default", "rows", "--target", member);
+        volume("delete", member);
     }
 
     @Test

@@ -51,6 +51,9 @@ public record MoveMark(
         Instant until) {
     public static final String KEY = "user.pileus.move.v1";
 
+    /// The key of an instance that must not start by itself, or be protected, until its move ends.
+    public static final String PARKED = "user.pileus.move.parked";
+
     /// How long a console waits for a move, and how long others leave it alone.
     public static final Duration LIMIT = Duration.ofHours(24);
 
@@ -103,16 +106,32 @@ public record MoveMark(
     /// unreadable one or another instance's.
     public static Optional<MoveMark> of(Instance found) {
         var key = InstanceKey.of(found);
+        return read(found)
+                .filter(mark ->
+                        List.of(mark.instance, mark.copy(), mark.aside()).contains(key)
+                                || isServerCopy(key));
+    }
+
+    private static Optional<MoveMark> read(Instance found) {
         try {
             return Optional.ofNullable(found.config().get(KEY))
                     .map(text -> Json.mapper().readValue(text, MoveMark.class))
-                    .filter(mark -> mark.fellows.contains(mark.instance))
-                    .filter(mark ->
-                            List.of(mark.instance, mark.copy(), mark.aside()).contains(key)
-                                    || isServerCopy(key));
+                    .filter(mark -> mark.fellows.contains(mark.instance));
         } catch (JacksonException unreadable) {
             return Optional.empty();
         }
+    }
+
+    /// Reads the mark of a parked instance that a user has renamed; empty if the instance that the
+    /// mark names is among the others, as after a copy.
+    public static Optional<MoveMark> ofRenamed(Instance found, List<Instance> others) {
+        return Optional.of(found)
+                .filter(_ -> found.config().containsKey(PARKED) && of(found).isEmpty())
+                .flatMap(MoveMark::read)
+                .filter(mark ->
+                        others.stream()
+                                .map(InstanceKey::of)
+                                .noneMatch(List.of(mark.instance, mark.aside())::contains));
     }
 
     /// Returns whether a name is that of the copy which LXD 5.0 makes for its own move. It deletes
@@ -126,6 +145,7 @@ public record MoveMark(
         var byId = new LinkedHashMap<String, MoveMark>();
         for (var instance : instances) {
             of(instance)
+                    .or(() -> ofRenamed(instance, instances))
                     .ifPresent(mark ->
                             byId.merge(
                                     mark.id,
