@@ -15,6 +15,7 @@ import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Reads;
+import dev.pileus.model.cluster.ties.ProjectRules;
 import dev.pileus.model.forecast.move.MoveMark;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
@@ -135,6 +136,10 @@ public record InstanceWork(StepContext context) {
                 finish(calls().deleteSnapshot(key.project(), key.name(), snapshot.name()));
             }
         }
+    }
+
+    ProjectRules projectRules(String project) {
+        return new ProjectRules(context.server().projects().get(project).value().config());
     }
 
     /// A server that stores no backups lacks the list.

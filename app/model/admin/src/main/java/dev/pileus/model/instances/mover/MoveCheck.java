@@ -29,6 +29,15 @@ import tools.jackson.databind.JsonNode;
 record MoveCheck(
         StepContext context, MoveMark mark, Capabilities capabilities, List<Instance> instances) {
 
+    /// Returns whether [#ahead] has anything to look at.
+    static boolean mayRefuse(PlannedMove move) {
+        return !move.volumes().isEmpty() || move.parts().stream().anyMatch(MoveCheck::mayRefuse);
+    }
+
+    private static boolean mayRefuse(PlannedMove.Part part) {
+        return part.links() != LinksAndAcls.KEPT && !part.told();
+    }
+
     /// Fails if the move is certain to be refused, and adds the known sizes of its volumes. Reads
     /// no export, so the move itself may find more.
     void ahead(PlannedMove move, NeededRoom room) {
@@ -43,7 +52,7 @@ record MoveCheck(
         }
         for (var instance : instances) {
             var part = move.part(InstanceKey.of(instance)).orElseThrow();
-            if (part.links() != LinksAndAcls.KEPT && !part.told()) {
+            if (mayRefuse(part)) {
                 var hindrance = unarchivable(part);
                 if (hindrance.isPresent()
                         && searchWithoutExport(part, instance)

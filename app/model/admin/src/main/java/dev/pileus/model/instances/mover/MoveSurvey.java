@@ -9,7 +9,6 @@ import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.server.Capabilities;
-import dev.pileus.model.cluster.ties.ProjectRules;
 import dev.pileus.model.cluster.ties.RootDisks;
 import dev.pileus.model.forecast.move.MoveMark;
 import dev.pileus.model.forecast.move.MoveMethod;
@@ -141,8 +140,7 @@ final class MoveSurvey {
     }
 
     private DiskSurvey inExport(MoveExport export) {
-        var project = context.server().projects().get(export.source().project()).value();
-        return new ProjectRules(project.config()).blocksExports()
+        return work.projectRules(export.source().project()).blocksExports()
                 ? DiskSurvey.UNSEARCHABLE
                 : export.read(
                         capabilities.archives().streamsExports(),

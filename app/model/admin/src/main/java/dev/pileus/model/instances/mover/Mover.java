@@ -12,7 +12,6 @@ import dev.pileus.model.change.power.PauseMark;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.cluster.state.ShutdownLimit;
-import dev.pileus.model.cluster.ties.ProjectRules;
 import dev.pileus.model.cluster.ties.RootDisks;
 import dev.pileus.model.forecast.move.MoveMark;
 import dev.pileus.model.forecast.move.MoveMethod;
@@ -149,7 +148,7 @@ public final class Mover {
             var lock = survey.isBulky() ? bulk : new ReentrantLock();
             lock.lock();
             try {
-                carry(move, carriers(move, instances, capabilities));
+                carry(move, carriers(move, instances, capabilities), capabilities);
                 settlement.commit();
                 settlement.complete(this::noteStart);
             } finally {
@@ -197,7 +196,7 @@ public final class Mover {
         return carriers;
     }
 
-    private void carry(PlannedMove move, List<Carrier> carriers) {
+    private void carry(PlannedMove move, List<Carrier> carriers, Capabilities capabilities) {
         copyingAhead = !move.equals(move.stoppingFirst());
         copyAhead(carriers);
         stage(carriers, Carrier::prepareStop);
@@ -205,7 +204,11 @@ public final class Mover {
         var stopping = move.parts().stream().filter(part -> !ServerMove.needsNoStop(part)).toList();
         var running = new ArrayList<ShutdownLimit>();
         for (var part : stopping) {
-            var found = prepareStop(part);
+            boolean hasCopies =
+                    part.isReplaced()
+                            || !move.volumes().isEmpty()
+                            || capabilities.instances().movesByRenaming();
+            var found = prepareStop(part, hasCopies);
             if (found.isUp()) {
                 running.add(ShutdownLimit.forMove(found));
             }
@@ -255,16 +258,10 @@ public final class Mover {
         }
     }
 
-    /// Brings an instance's mark up to date, and parks it. Returns the instance as it was.
-    private Instance prepareStop(PlannedMove.Part part) {
+    /// Brings an instance's mark up to date, and parks it where that matters. Returns the instance
+    /// as it was.
+    private Instance prepareStop(PlannedMove.Part part, boolean hasCopies) {
         var before = new AtomicReference<Instance>();
-        var project =
-                new ProjectRules(
-                        context.server()
-                                .projects()
-                                .get(part.instance().project())
-                                .value()
-                                .config());
         work.set(
                 part.instance(),
                 found -> {
@@ -274,8 +271,12 @@ public final class Mover {
                                 Phrase.of("move.disturbed", part.instance().title()));
                     }
                     before.set(found);
-                    var held = Replacement.held(found, project);
-                    var keys = new HashMap<>(Replacement.PARKING);
+                    var keys = new HashMap<String, String>();
+                    var held = Map.<String, String>of();
+                    if (hasCopies || Replacement.isAffected(found)) {
+                        keys.putAll(Replacement.PARKING);
+                        held = Replacement.held(found, work.projectRules(found.project()));
+                    }
                     keys.put(MoveMark.KEY, mark.get().beforeStop(found, part, held).text());
                     return keys;
                 });

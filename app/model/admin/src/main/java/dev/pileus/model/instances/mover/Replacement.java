@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 
 /// Lets a copy on the target take the name and the definition of its original, which waits under
 /// another name until the move has ended. Until then both are parked: neither starts with its
-/// daemon, and both can be deleted. An instance that the server moves is parked too, since LXD 5.0
-/// deletes it and renames a copy.
+/// daemon, and both can be deleted. An instance that the server moves may be parked too, since LXD
+/// 5.0 deletes it and renames a copy.
 ///
 /// @param mark that of the instance
 record Replacement(InstanceWork work, MoveMark mark) {
@@ -33,6 +33,11 @@ record Replacement(InstanceWork work, MoveMark mark) {
     /// The keys that a rename changes, so that the guest would set itself up again.
     private static final List<String> RESET_BY_RENAME =
             List.of("volatile.cloud-init.instance-id", "volatile.apply_template");
+
+    /// Returns whether parking changes what a server does with a stopped instance.
+    static boolean isAffected(Instance instance) {
+        return PARKING.keySet().stream().anyMatch(key -> !instance.setting(key).isEmpty());
+    }
 
     /// Returns the values that parking and renaming will change; empty for a key that is not set.
     /// LXD 5.0 renames an instance in its own move too.

@@ -187,14 +187,16 @@ public final class Settlement {
         for (var instance : named) {
             var key = InstanceKey.of(instance);
             try {
+                var mark = markOf(instance);
                 if (Replacement.isParked(instance)) {
                     var original =
                             Replacement.isBare(instance)
                                     ? work.read(move.aside(key))
                                     : ours(move.aside(key)).orElse(instance);
                     work.update(key, _ -> Replacement.unparked(original));
+                    mark = markOf(original);
                 }
-                if (!instance.isUp() && markOf(work.read(key)).runs()) {
+                if (!instance.isUp() && mark.runs()) {
                     work.start(key);
                     untouched = false;
                     started.accept(key);

@@ -53,8 +53,9 @@ final class MoveDrill implements AutoCloseable {
         this.trial = trial;
         this.pool = pool;
         this.withVolume = withVolume;
-        cluster.launch(GUEST, "m2", "-s", pool, "-c", "boot.autostart=true");
+        cluster.launch(GUEST, "m2", "-s", pool);
         if (withVolume) {
+            cluster.client("config", "set", GUEST, "boot.autostart=true");
             cluster.client("storage", "volume", "create", pool, "data", "--target", "m2");
             cluster.client(
                     "config",

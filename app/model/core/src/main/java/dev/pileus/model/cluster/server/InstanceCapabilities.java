@@ -125,6 +125,12 @@ public final class InstanceCapabilities {
         return server.has("pileus_clean_move");
     }
 
+    /// Returns whether the server may move an instance by a copy that then takes its name, as LXD
+    /// 5.0 does.
+    public boolean movesByRenaming() {
+        return server.product() == Product.LXD;
+    }
+
     /// Returns whether a missing local volume fails the move, instead of the start after it.
     public boolean checksVolumesBeforeMove() {
         return isOurEngine();
