@@ -51,7 +51,7 @@ record BackupExecution(Invocation invocation, BackupRequest request) {
         review(plan, cluster);
         var outcome =
                 new TerminalRun(invocation, plan)
-                        .transfer(cluster, Consent.to(plan).onProduction());
+                        .carryOut(cluster, Consent.to(plan).onProduction());
         // Repeats the reason of a failure on standard error, which is what cron mails. A terminal
         // has shown it already.
         outcome.remarks().stream()

@@ -135,7 +135,7 @@ final class BackupRestoreCommand extends ConsoleCommand {
                         runner.refusals(Planner.plan(request, now), consent), ApplyCommand.REFUSED);
             }
             return ApplyCommand.status(
-                    plan, new TerminalRun(invocation, plan).transfer(cluster, consent));
+                    plan, new TerminalRun(invocation, plan).carryOut(cluster, consent));
         }
     }
 

@@ -86,7 +86,7 @@ final class BackupTestCommand extends ConsoleCommand {
                 return proof.draft(facts).leavesOut() ? CommandFailure.FAILED : 0;
             }
             var consent = Consent.to(plan).onProduction();
-            var outcome = new TerminalRun(invocation, plan).transfer(cluster, consent);
+            var outcome = new TerminalRun(invocation, plan).carryOut(cluster, consent);
             if (outcome.isDone()) {
                 return 0;
             }

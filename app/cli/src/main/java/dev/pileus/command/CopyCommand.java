@@ -143,7 +143,7 @@ final class CopyCommand extends ConsoleCommand {
             }
             var consent = confirmations.obtain(plan, cluster, invocation);
             return ApplyCommand.status(
-                    plan, new TerminalRun(invocation, plan).transfer(cluster, consent));
+                    plan, new TerminalRun(invocation, plan).carryOut(cluster, consent));
         }
     }
 

@@ -69,9 +69,10 @@ final class TerminalRun implements PlannedChange.Progress {
     /// Blocks until the plan has ended, and prints its outcome.
     Outcome carryOut(ConnectedCluster cluster, Consent consent) {
         var connection = cluster.connection();
-
-        // Watches the cluster, since the instances' locations are the only progress of an
-        // evacuation that the server reports.
+        var runner = PlanRunner.of(connection);
+        if (!plan.needsWatching()) {
+            return run(runner, consent);
+        }
         try (var live = connection.live(Intervals.standard(), invocation.clock());
                 var _ =
                         live.subscribe(update -> {
@@ -79,16 +80,11 @@ final class TerminalRun implements PlannedChange.Progress {
                                 observe(update.image());
                             }
                         })) {
-            return transfer(cluster, consent);
+            return run(runner, consent);
         }
     }
 
-    /// Works as [#carryOut] for a plan that reports all progress itself, and watches no cluster.
-    Outcome transfer(ConnectedCluster cluster, Consent consent) {
-        return run(PlanRunner.of(cluster.connection()), consent);
-    }
-
-    /// Works likewise with any runner.
+    /// Works as [#carryOut] with any runner, and watches no cluster.
     Outcome run(PlanRunner runner, Consent consent) {
         var hook = new Thread(this::stop, "stop the plan");
         Runtime.getRuntime().addShutdownHook(hook);

@@ -11,6 +11,7 @@ import dev.pileus.model.change.RefusedPlan;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.expected.ExpectedInstance;
 import dev.pileus.model.change.expected.ExpectedMaintenance;
+import dev.pileus.model.change.expected.InstanceGoal;
 import dev.pileus.model.change.expected.InstanceResult;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
@@ -193,6 +194,13 @@ public record MaintenancePlan(
                 .filter(_ -> !forecast.moves().isEmpty());
     }
 
+    /// The console's own moves report their rows themselves.
+    @Override
+    public boolean needsWatching() {
+        return InstanceGoal.of(forecast).stream()
+                .anyMatch(goal -> goal.changesSomething() && forecast.move(goal.key()).isEmpty());
+    }
+
     @Override
     public Map<Object, State> states(ClusterImage now) {
         var states = new HashMap<Object, State>();
@@ -222,8 +230,7 @@ public record MaintenancePlan(
         }
         long begun = System.nanoTime();
 
-        var result =
-                new MaintenanceRunner(context, forecast, what -> progress.tell(what, -1)).run();
+        var result = new MaintenanceRunner(context, forecast, progress).run();
         if (!result.isDone()) {
             result.leftStopped()
                     .forEach(left -> readBack.found(ExpectedInstance.leftStopped(left.instance())));

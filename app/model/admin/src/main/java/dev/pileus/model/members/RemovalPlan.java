@@ -240,6 +240,11 @@ public record RemovalPlan(
     }
 
     @Override
+    public boolean needsWatching() {
+        return forecast.evacuation().isPresent();
+    }
+
+    @Override
     public Map<Object, PlanSheet.State> states(ClusterImage now) {
         return forecast.evacuation()
                 .map(evacuation -> MaintenancePlan.of(evacuation, commands).states(now))

@@ -3,6 +3,7 @@ package dev.pileus.model.members;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.Effect;
+import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.Task;
@@ -54,7 +55,7 @@ final class RemovalTasks {
                             ExpectedMaintenance.of(forecast, () -> Duration.ZERO, _ -> {}).stream()
                                     .filter(ExpectedInstance.class::isInstance)
                                     .toList());
-            var result = new MaintenanceRunner(context, forecast, _ -> {}).run();
+            var result = new MaintenanceRunner(context, forecast, Progress.NONE).run();
             if (!result.isDone()) {
                 var sentences = OutcomeTexts.of(result).stream().map(Remark::sentences).toList();
                 throw new FailedException(new Phrase.Joined(" ", sentences));

@@ -2,6 +2,7 @@ package dev.pileus.model.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.cluster.Script;
 import dev.pileus.model.cluster.state.ApartRules;
@@ -33,7 +34,7 @@ class MaintenanceRunnerTest {
                     new MaintenanceRunner(
                                     StepContext.detached(client),
                                     EvacuationForecast.of(image, "m1", EvacuationMode.AUTOMATIC),
-                                    _ -> {})
+                                    Progress.NONE)
                             .run();
 
             var japanese = new Messages(Language.JAPANESE, Clock.systemUTC());

@@ -119,6 +119,12 @@ public interface PlannedChange {
         return Optional.empty();
     }
 
+    /// Returns whether some rows show their progress only through [#states], so that a command has
+    /// to watch the cluster while the change runs.
+    default boolean needsWatching() {
+        return false;
+    }
+
     /// Derives the progress of each table row, by row key, from the current cluster state while the
     /// change runs.
     default Map<Object, State> states(ClusterImage now) {

@@ -116,6 +116,11 @@ public record ReopenedPlan(
     }
 
     @Override
+    public boolean needsWatching() {
+        return current.needsWatching();
+    }
+
+    @Override
     public Map<Object, PlanSheet.State> states(ClusterImage now) {
         return current.states(now);
     }

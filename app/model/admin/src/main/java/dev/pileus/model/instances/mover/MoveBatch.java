@@ -2,6 +2,8 @@ package dev.pileus.model.instances.mover;
 
 import dev.pileus.client.ClientException;
 import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.change.PlanSheet.State;
+import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.power.ReadinessCheck;
@@ -11,6 +13,7 @@ import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.forecast.move.PlannedMove;
 import dev.pileus.model.forecast.status.InstanceTexts;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Tone;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,17 +32,18 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 
 /// Runs the moves of an evacuation or a restore, a few at a time. The replicas of a service move
 /// one after the other, and none moves after one has failed. Use it once.
 public final class MoveBatch {
     private static final int AT_ONCE = 3;
+    private static final State MOVING = new State(Phrase.of("plan.stage.moving"), Tone.OK);
+    private static final State FAILED = new State(Phrase.of("plan.stage.failed"), Tone.DANGER);
 
     private final AtomicBoolean abandoned = new AtomicBoolean();
     private final AtomicInteger begun = new AtomicInteger();
     private final StepContext context;
-    private final Consumer<Phrase> progress;
+    private final Progress progress;
     private final Semaphore turns = new Semaphore(AT_ONCE, true);
     private final Lock bulk = new ReentrantLock(true);
     private final Map<InstanceKey, Duration> downtimes = new ConcurrentHashMap<>();
@@ -52,8 +56,8 @@ public final class MoveBatch {
 
     /// Prepares the moves.
     ///
-    /// @param progress is told of each move that begins, on any thread
-    public MoveBatch(StepContext context, Consumer<Phrase> progress) {
+    /// @param progress is told of each move that begins or ends, with its instances as rows
+    public MoveBatch(StepContext context, Progress progress) {
         this.context = context.stoppedAlsoBy(abandoned::get).withShare(_ -> {});
         this.progress = progress;
     }
@@ -61,11 +65,12 @@ public final class MoveBatch {
     /// Works as [#run], but moves nothing if one of the moves is certain to be refused, or if their
     /// volumes together lack room.
     public Result runUnlessHindered(List<PlannedMove> moves) throws InterruptedException {
-        if (moves.size() > 1) {
-            progress.accept(Phrase.of("move.checking"));
+        var doubtful = moves.stream().filter(MoveCheck::mayRefuse).toList();
+        if (moves.size() > 1 && !doubtful.isEmpty()) {
+            progress.tell(Phrase.of("move.checking"), -1);
             var capabilities = Capabilities.of(context.server().server().get());
             var room = new NeededRoom();
-            ParallelReads.forEach(moves, AT_ONCE, move -> check(move, capabilities, room));
+            ParallelReads.forEach(doubtful, AT_ONCE, move -> check(move, capabilities, room));
             if (!failures.isEmpty()) {
                 return result();
             }
@@ -127,8 +132,9 @@ public final class MoveBatch {
                 }
                 var moving =
                         Phrase.of("move.moving", InstanceTexts.names(move.instances()), move.to());
-                progress.accept(
-                        Phrase.of("plan.underway.count", moving, begun.incrementAndGet(), all));
+                progress.tell(
+                        Phrase.of("plan.underway.count", moving, begun.incrementAndGet(), all), -1);
+                tell(move, MOVING);
                 downtimes.putAll(new Mover(context, move, bulk).run());
             } finally {
                 turns.release();
@@ -138,11 +144,17 @@ public final class MoveBatch {
                         .filter(PlannedMove.Part::up)
                         .forEach(part -> awaitReady(context, part.instance()));
             }
+            tell(move, State.DONE);
             return true;
         } catch (ClientException | FailedException failure) {
             failures.add(ErrorTexts.of(failure));
+            tell(move, FAILED);
             return false;
         }
+    }
+
+    private void tell(PlannedMove move, State state) {
+        move.instances().forEach(instance -> progress.tell(instance, state));
     }
 
     /// Waits until a moved replica runs and has passed its readiness command, if it has one.

@@ -8,6 +8,7 @@ import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.OperationEnd;
 import dev.pileus.model.change.OperationWatch;
+import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.power.InstanceStop;
@@ -33,7 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,10 +41,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// @param progress is told what the run does while the server shows no operation
 public record MaintenanceRunner(
-        StepContext context,
-        MaintenanceForecast forecast,
-        Duration silence,
-        Consumer<Phrase> progress) {
+        StepContext context, MaintenanceForecast forecast, Duration silence, Progress progress) {
     private static final Logger LOG = LoggerFactory.getLogger(MaintenanceRunner.class);
 
     /// How long all members may be unreachable before the wait for the operation is given up;
@@ -56,8 +53,7 @@ public record MaintenanceRunner(
     /// How often instances that have arrived meanwhile are moved away.
     private static final int MOST_ROUNDS = 5;
 
-    public MaintenanceRunner(
-            StepContext context, MaintenanceForecast forecast, Consumer<Phrase> progress) {
+    public MaintenanceRunner(StepContext context, MaintenanceForecast forecast, Progress progress) {
         this(context, forecast, IDLE_TIMEOUT, progress);
     }
 
@@ -67,7 +63,6 @@ public record MaintenanceRunner(
     ///
     /// @throws IllegalArgumentException if the plan has obstacles
     public MaintenanceResult run() {
-
         if (!forecast.canRun()) {
             throw new IllegalArgumentException("Cannot run: " + forecast.obstacles());
         }
@@ -148,7 +143,7 @@ public record MaintenanceRunner(
                         ? batch.runUnlessHindered(moves)
                         : batch.run(moves);
         downtimes.putAll(result.downtimes());
-        progress.accept(Phrase.of("plan.running"));
+        progress.tell(Phrase.of("plan.running"), -1);
         if (!result.failures().isEmpty()) {
             throw new FailedException(
                     new Phrase.Joined(
@@ -196,11 +191,11 @@ public record MaintenanceRunner(
                         member,
                         () -> {
                             waited.set(true);
-                            progress.accept(WaitingRestores.PROGRESS);
+                            progress.tell(WaitingRestores.PROGRESS, -1);
                             return !context.isStopped();
                         });
         if (waited.get()) {
-            progress.accept(Phrase.of("plan.running"));
+            progress.tell(Phrase.of("plan.running"), -1);
         }
         return missed;
     }

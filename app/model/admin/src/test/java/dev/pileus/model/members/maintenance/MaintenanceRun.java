@@ -1,6 +1,7 @@
 package dev.pileus.model.members.maintenance;
 
 import dev.pileus.client.ServerApi;
+import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
 import java.time.Duration;
@@ -37,7 +38,7 @@ public final class MaintenanceRun {
                         new StepContext(server, stopped, _ -> {}, readBack),
                         plan,
                         silence,
-                        _ -> {});
+                        Progress.NONE);
         var result = runner.run();
         return result.isDone() && result.instances().isEmpty()
                 ? runner.check(result.ending())
