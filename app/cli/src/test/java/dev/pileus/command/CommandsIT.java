@@ -58,6 +58,17 @@ class CommandsIT {
                 .isZero();
         assertThat(run("plan", "evacuate", "m9", "--connect", socket(cluster, "m1")).err())
                 .contains("no member m9");
+        assertThat(
+                        run(
+                                        "plan",
+                                        "evacuate",
+                                        "m3",
+                                        "--leave",
+                                        "shop/db",
+                                        "--connect",
+                                        socket(cluster, "m1"))
+                                .err())
+                .contains("db", "is not an instance on m3");
         assertThat(run("plan", "restore", "m3", "--connect", socket(cluster, "m1")).status())
                 .isEqualTo(4);
         assertThat(

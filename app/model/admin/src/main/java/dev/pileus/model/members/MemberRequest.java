@@ -7,6 +7,7 @@ import dev.pileus.model.change.OmittedIfEmpty;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.RefusedPlan;
 import dev.pileus.model.change.Right;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
@@ -17,9 +18,14 @@ import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
+import dev.pileus.model.forecast.placement.ActionRule;
+import dev.pileus.model.forecast.status.InstanceTexts;
 import dev.pileus.model.instances.move.ReplicaReadiness;
 import dev.pileus.model.members.maintenance.CarriedVolumeSizes;
 import dev.pileus.model.members.maintenance.DisplacedInstances;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -81,8 +87,36 @@ public sealed interface MemberRequest extends PlanRequest {
             var image = ReplicaReadiness.inform(facts);
             var forecast = EvacuationForecast.of(image, member, mode, facts.remote(), staying);
             var large = CarriedVolumeSizes.effects(facts, forecast, this::leaving);
-            return MaintenancePlan.evacuation(image, forecast, facts.commands(), large)
-                    .orRefused(image);
+            var plan = MaintenancePlan.evacuation(image, forecast, facts.commands(), large);
+            return cannotStay(image)
+                    .map(reason -> RefusedPlan.of(plan, reason))
+                    .orElseGet(() -> plan.orRefused(image));
+        }
+
+        /// Refuses to leave an instance that the server's own evacuation would move. Ignores one
+        /// that has left the member since the request, so that a remainder can still be planned.
+        private Optional<Remark> cannotStay(ClusterImage image) {
+            var actions = new ActionRule(image);
+            var moved =
+                    image.instancesOn(member).stream()
+                            .filter(instance -> staying.contains(InstanceKey.of(instance)))
+                            .filter(instance -> actions.decide(instance, mode).action().moves())
+                            .map(InstanceKey::of)
+                            .toList();
+            if (moved.isEmpty()) {
+                return Optional.empty();
+            }
+            return Optional.of(
+                    new Remark(
+                            Tone.DANGER,
+                            Phrase.of(
+                                    "move.cannotStay",
+                                    InstanceTexts.names(moved),
+                                    moved.size(),
+                                    member),
+                            mode == EvacuationMode.AUTOMATIC
+                                    ? Phrase.of("move.cannotStay.key")
+                                    : Phrase.of("move.cannotStay.mode", mode.word())));
         }
 
         private Evacuate leaving(InstanceKey instance) {
