@@ -19,12 +19,14 @@ import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
+import dev.pileus.model.forecast.maintenance.InstanceForecast;
 import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
 import dev.pileus.model.forecast.maintenance.PlanStep;
 import dev.pileus.model.forecast.maintenance.RestoreForecast;
 import dev.pileus.model.forecast.status.InstanceTexts;
 import dev.pileus.model.forecast.status.QuorumTexts;
 import dev.pileus.model.instances.PowerChange;
+import dev.pileus.model.instances.move.ForcedRetry;
 import dev.pileus.model.instances.mover.MoveTexts;
 import dev.pileus.model.members.maintenance.MaintenanceEffects;
 import dev.pileus.model.members.maintenance.MaintenanceProgress;
@@ -167,7 +169,11 @@ public record MaintenancePlan(
 
     @Override
     public List<Effect> effects(ClusterImage image) {
-        return Stream.of(services.effects(), MaintenanceEffects.of(forecast, image), notes)
+        return Stream.of(
+                        services.effects(),
+                        MaintenanceEffects.of(forecast, image),
+                        ForcedRetry.effects(forecast.shutdowns()),
+                        notes)
                 .flatMap(List::stream)
                 .toList();
     }
@@ -220,6 +226,7 @@ public record MaintenancePlan(
                     .members()
                     .change(forecast.member(), old -> old.withFailureDomain(domain));
         }
+        context.forcedStops().plan(forecast.shutdowns());
         long begun = System.nanoTime();
 
         var result =
@@ -227,12 +234,35 @@ public record MaintenancePlan(
         if (!result.isDone()) {
             result.leftStopped()
                     .forEach(left -> readBack.found(ExpectedInstance.leftStopped(left.instance())));
-            return outcome(result, true);
+            var failed = outcome(result, true);
+            return ForcedRetry.offer(context.forcedStops(), this::remainder)
+                    .map(failed::withFollowUp)
+                    .orElse(failed);
         }
         took.set(Duration.ofNanos(System.nanoTime() - begun));
         readBack.expect(expected);
         boolean confirmed = readBack.confirm().isAsPlanned();
         return services.addTo(outcome(result.with(judged), confirmed));
+    }
+
+    /// Plans what a failed run has left to do. Instances that were to stay still do.
+    private PlannedChange remainder(ClusterImage image) {
+        var member = forecast.member();
+        return switch (forecast) {
+            case EvacuationForecast first -> {
+                var staying =
+                        first.instances().stream()
+                                .map(InstanceForecast::key)
+                                .filter(key -> first.move(key).isEmpty())
+                                .toList();
+                var again =
+                        EvacuationForecast.of(
+                                image, member, first.mode(), commands.remote(), staying);
+                yield evacuation(image, again, commands, List.of()).orRefused(image);
+            }
+            case RestoreForecast first ->
+                    restore(image, member, first.mode(), "", commands).orRefused(image);
+        };
     }
 
     /// Returns the plan's own outcome, to which the runner adds the findings of the read-back.

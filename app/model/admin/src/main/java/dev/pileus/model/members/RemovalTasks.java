@@ -18,12 +18,14 @@ import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.forecast.VolumeMove;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
+import dev.pileus.model.instances.move.ForcedRetry;
 import dev.pileus.model.members.maintenance.MaintenanceEffects;
 import dev.pileus.model.members.maintenance.MaintenanceRunner;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The steps of a [RemovalPlan] that do not concern Ceph.
 final class RemovalTasks {
@@ -41,7 +43,11 @@ final class RemovalTasks {
     record Evacuate(EvacuationForecast forecast) implements Task {
         @Override
         public List<Effect> effects(ClusterImage image) {
-            return MaintenanceEffects.beforeRemoval(forecast, image);
+            return Stream.of(
+                            MaintenanceEffects.beforeRemoval(forecast, image),
+                            ForcedRetry.effects(forecast.shutdowns()))
+                    .flatMap(List::stream)
+                    .toList();
         }
 
         @Override

@@ -69,6 +69,11 @@ public record Outcome(
                 read.findings());
     }
 
+    /// Returns this outcome with another offer in place of its own.
+    public Outcome withFollowUp(FollowUp other) {
+        return new Outcome(isDone, remarks, states, Optional.of(other), report, findings);
+    }
+
     /// Returns the outcome of a failed plan with the differences of its completed steps.
     Outcome withDifferences(List<ResultFinding> differences) {
         var all = new ArrayList<>(remarks);

@@ -20,7 +20,20 @@ import org.jspecify.annotations.Nullable;
 /// @param share receives the step's completed fraction, 0 to 1; throws a [FailedException] once the
 ///   user has cancelled
 public record StepContext(
-        @Nullable ServerApi api, BooleanSupplier stopped, DoubleConsumer share, ReadBack readBack) {
+        @Nullable ServerApi api,
+        BooleanSupplier stopped,
+        DoubleConsumer share,
+        ReadBack readBack,
+        ForcedStops forcedStops) {
+    /// Creates the context of a new run.
+    public StepContext(
+            @Nullable ServerApi api,
+            BooleanSupplier stopped,
+            DoubleConsumer share,
+            ReadBack readBack) {
+        this(api, stopped, share, readBack, new ForcedStops());
+    }
+
     /// Returns a context for clearing up outside a plan. The work cannot be cancelled, and its
     /// findings are not reported.
     public static StepContext detached(ServerApi server) {
@@ -38,21 +51,22 @@ public record StepContext(
 
     /// Returns this context for work that must end even if the user cancels, such as a restart.
     public StepContext uncancellable() {
-        return new StepContext(api, () -> false, _ -> {}, readBack);
+        return new StepContext(api, () -> false, _ -> {}, readBack, forcedStops);
     }
 
     /// Returns this context for work that a further condition cancels.
     public StepContext stoppedAlsoBy(BooleanSupplier condition) {
-        return new StepContext(api, () -> isStopped() || condition.getAsBoolean(), share, readBack);
+        return new StepContext(
+                api, () -> isStopped() || condition.getAsBoolean(), share, readBack, forcedStops);
     }
 
     /// Returns this context for requests to another cluster; the read-back keeps its own server.
     public StepContext withServer(ServerApi other) {
-        return new StepContext(other, stopped, share, readBack);
+        return new StepContext(other, stopped, share, readBack, forcedStops);
     }
 
     public StepContext withShare(DoubleConsumer other) {
-        return new StepContext(api, stopped, other, readBack);
+        return new StepContext(api, stopped, other, readBack, forcedStops);
     }
 
     /// Returns this context for work that takes the step's progress from one fraction to another.

@@ -38,6 +38,7 @@ final class StepExecutor {
     private final Function<StepPlan.Step, Task> tasks;
     private final Map<Object, State> states = new ConcurrentHashMap<>();
     private final ReadBack readBack;
+    private final ForcedStops forcedStops;
     private final IdentityHashMap<StepPlan.Step, List<Postcondition>> expected =
             new IdentityHashMap<>();
     private final List<Remark> failures = new CopyOnWriteArrayList<>();
@@ -51,6 +52,7 @@ final class StepExecutor {
         this.plan = plan;
         this.server = context.server();
         this.readBack = context.readBack();
+        this.forcedStops = context.forcedStops();
         this.progress = progress;
     }
 
@@ -159,7 +161,8 @@ final class StepExecutor {
         try {
             share.accept(0);
             var attempt = readBack.attempt(step);
-            tasks.apply(step).run(new StepContext(server, progress::isStopped, share, attempt));
+            tasks.apply(step)
+                    .run(new StepContext(server, progress::isStopped, share, attempt, forcedStops));
             attempt.expect(expected.getOrDefault(step, List.of()));
             return new StepResult.Done();
         } catch (ClientException | UncheckedIOException refusal) {

@@ -1,8 +1,10 @@
 package dev.pileus.model.instances.move;
 
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange.FollowUp;
+import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
@@ -330,6 +332,21 @@ public record InstanceMove(
     @Override
     public Optional<FollowUp> followUp(Set<Step> done) {
         return done.isEmpty() ? Optional.empty() : followUp();
+    }
+
+    @Override
+    public Outcome run(StepContext context, Progress progress) {
+        var outcome = StepPlan.super.run(context, progress);
+        return ForcedRetry.offer(context.forcedStops(), this::remainder)
+                .map(outcome::withFollowUp)
+                .orElse(outcome);
+    }
+
+    private InstanceMove remainder(ClusterImage image) {
+        var instances = moves.stream().map(Move::instance).toList();
+        return undone.isEmpty()
+                ? of(image, instances, targets.getFirst(), commands)
+                : back(image, undone, commands);
     }
 
     @Override

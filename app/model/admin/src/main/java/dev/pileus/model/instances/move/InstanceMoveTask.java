@@ -17,6 +17,7 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.state.ShutdownLimit;
 import dev.pileus.model.cluster.state.ShutdownLimit.Stopping;
 import dev.pileus.model.definitions.RsyncLosses;
+import dev.pileus.model.forecast.move.PlannedMove;
 import dev.pileus.model.forecast.start.StartRisk;
 import dev.pileus.model.instances.move.InstanceMove.Manner;
 import dev.pileus.model.instances.move.InstanceMove.Move;
@@ -29,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Moves one instance, or several that share a local volume.
 ///
@@ -38,7 +40,14 @@ record InstanceMoveTask(List<Move> moves, List<Remark> cautions)
 
     @Override
     public List<Effect> effects(ClusterImage image) {
-        return moves.stream().flatMap(move -> effects(move, image).stream()).toList();
+        return Stream.concat(
+                        moves.stream().flatMap(move -> effects(move, image).stream()),
+                        ForcedRetry.effects(shutdowns()).stream())
+                .toList();
+    }
+
+    private List<ShutdownLimit> shutdowns() {
+        return moves.getFirst().planned().map(PlannedMove::shutdowns).orElse(List.of());
     }
 
     private List<Effect> effects(Move move, ClusterImage image) {
@@ -81,9 +90,7 @@ record InstanceMoveTask(List<Move> moves, List<Remark> cautions)
 
     @Override
     public Optional<ShutdownLimit> shutdown() {
-        return moves.getFirst()
-                .planned()
-                .flatMap(planned -> planned.shutdowns().stream().findFirst());
+        return shutdowns().stream().findFirst();
     }
 
     @Override
@@ -108,6 +115,7 @@ record InstanceMoveTask(List<Move> moves, List<Remark> cautions)
     public void run(StepContext context) {
         var move = moves.getFirst();
         if (move.planned().isPresent()) {
+            context.forcedStops().plan(shutdowns());
             var downtimes = new Mover(context, move.planned().get()).run();
             if (!downtimes.isEmpty()) {
                 context.readBack().found(ResultFinding.holds(MoveTexts.downtimes(downtimes)));

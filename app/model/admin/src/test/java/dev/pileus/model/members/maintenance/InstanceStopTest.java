@@ -123,6 +123,35 @@ class InstanceStopTest {
         assertThatThrownBy(() -> shutDown(1, true)).hasMessageContaining("busy");
     }
 
+    @Test
+    void aPlannedForceHoldsAlthoughTheInstanceHasItsUsualLimit() {
+        server.answers(POWER, "{}");
+        var context = StepContext.detached(client);
+        context.forcedStops().plan(List.of(new ShutdownLimit(WEB, 0, true)));
+
+        InstanceStop.shutDown(context.uncancellable(), new ShutdownLimit(WEB, 120, false));
+
+        assertThat(stops()).singleElement().asString().contains("\"force\":true");
+        assertThat(context.readBack().confirm().isAsPlanned()).isTrue();
+    }
+
+    @Test
+    void forceIsNeededOnlyForAGuestThatDoesNotStopLate() {
+        var context = StepContext.detached(client);
+        var limit = new ShutdownLimit(WEB, 1, false);
+        context.forcedStops().plan(List.of(limit));
+
+        shows(web("").status(StatusCode.STOPPED));
+        InstanceStop.awaitLate(context, limit);
+        assertThat(context.forcedStops().needed()).isEmpty();
+
+        server.forgets(READ);
+        shows(web(""));
+        InstanceStop.awaitLate(context, limit);
+        assertThat(context.forcedStops().needed()).containsExactly(WEB);
+        assertThat(context.forcedStops().isPlanned(WEB)).isFalse();
+    }
+
     private ResultReport shutDown(int seconds, boolean forces) {
         var context = StepContext.detached(client);
         InstanceStop.shutDown(context, new ShutdownLimit(WEB, seconds, forces));

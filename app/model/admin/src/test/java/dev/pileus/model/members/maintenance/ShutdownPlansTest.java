@@ -2,7 +2,9 @@ package dev.pileus.model.members.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.change.ForcedStops;
 import dev.pileus.model.change.PlannedChange;
+import dev.pileus.model.change.briefing.EffectTexts;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.state.ApartRules;
@@ -16,6 +18,7 @@ import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.instances.copies.MoveLosses;
 import dev.pileus.model.instances.copies.PoolMove;
 import dev.pileus.model.instances.copies.ProjectMove;
+import dev.pileus.model.instances.move.ForcedRetry;
 import dev.pileus.model.instances.move.InstanceMove;
 import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.text.Language;
@@ -68,6 +71,35 @@ class ShutdownPlansTest {
                 .contains(LIMIT, "not be forced");
         assertThat(limits(new ProjectMove("shop", losses).plan(DB1, image, "")))
                 .contains(LIMIT, "not be forced");
+    }
+
+    @Test
+    void aRetryWithForceStatesItsHarmAndForcesNoOtherInstance() {
+        var web = new InstanceKey("default", "web");
+        var stops = new ForcedStops();
+        stops.ignoredShutdown(web);
+
+        var offer =
+                ForcedRetry.offer(
+                                stops,
+                                now ->
+                                        MaintenancePlan.evacuation(
+                                                now, "m1", EvacuationMode.AUTOMATIC, commands))
+                        .orElseThrow();
+        var plan = (MaintenancePlan) offer.change().apply(image);
+
+        assertThat(ENGLISH.text(offer.title())).isEqualTo("Try again, and force web off…");
+        assertThat(plan.forecast().shutdowns())
+                .filteredOn(ShutdownLimit::isImmediate)
+                .map(ShutdownLimit::instance)
+                .containsExactly(web);
+        assertThat(EffectTexts.lines(plan.effects(image)))
+                .map(line -> ENGLISH.text(line.remark().sentences()))
+                .anyMatch(text ->
+                        text.startsWith("web will be stopped by force")
+                                && text.contains("lose what"));
+        assertThat(limits(plan)).contains(LIMIT).doesNotContain("web");
+        assertThat(ForcedRetry.offer(new ForcedStops(), _ -> plan)).isEmpty();
     }
 
     private static String limits(PlannedChange plan) {

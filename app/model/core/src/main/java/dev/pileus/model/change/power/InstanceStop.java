@@ -29,14 +29,15 @@ public final class InstanceStop {
 
     private InstanceStop() {}
 
-    /// Shuts an instance down and waits for that. Uses force only if the limit allows it and has
-    /// run out, and reports that as a difference of the running plan.
+    /// Shuts an instance down and waits for that. Uses force at once if the plan has said so.
+    /// Otherwise uses it only if the limit allows it and has run out, and reports that as a
+    /// difference.
     public static void shutDown(StepContext context, ShutdownLimit limit) {
         var server = context.server();
         var key = limit.instance();
-        if (limit.forces() && limit.seconds() == 0) {
+        if (limit.isImmediate() || context.forcedStops().isPlanned(key)) {
             force(context, key);
-            context.readBack().note(forced(limit));
+            context.readBack().note(Phrase.of("pause.forced.atOnce", key.title()));
             return;
         }
         var end = Deadline.in(limit.duration().minus(CLOCK_TOLERANCE));
@@ -76,13 +77,17 @@ public final class InstanceStop {
     }
 
     /// Waits as long again for a shutdown that has outlasted its limit, so that the caller can
-    /// start the instance again. Returns whether it has stopped.
+    /// start the instance again. Returns whether it has stopped; if not, the plan can offer force.
     public static boolean awaitLate(StepContext context, ShutdownLimit limit) {
         BooleanSupplier stopped = () -> hasStopped(context.server(), limit.instance());
         Retry.every(Duration.ofSeconds(1))
                 .within(limit.duration())
                 .until(() -> context.isStopped() || stopped.getAsBoolean());
-        return stopped.getAsBoolean();
+        if (stopped.getAsBoolean()) {
+            return true;
+        }
+        context.forcedStops().ignoredShutdown(limit.instance());
+        return false;
     }
 
     /// Stops an instance at once and waits for that.

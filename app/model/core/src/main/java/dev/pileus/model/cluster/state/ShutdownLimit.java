@@ -7,6 +7,7 @@ import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -74,15 +75,50 @@ public record ShutdownLimit(InstanceKey instance, int seconds, boolean forces) {
         return seconds < 0 ? SECONDS_IF_NEGATIVE : Math.clamp(seconds, 0, Integer.MAX_VALUE);
     }
 
+    /// Returns whether the instance is stopped by force, without any time for a shutdown.
+    public boolean isImmediate() {
+        return forces && seconds == 0;
+    }
+
+    /// Returns an instance as if its key left it no time, for planning a move that forces it.
+    public static Instance withoutTime(Instance instance) {
+        var expanded = new HashMap<>(instance.expandedConfig());
+        expanded.put(KEY, "0");
+        return new Instance(
+                instance.name(),
+                instance.project(),
+                instance.type(),
+                instance.status(),
+                instance.statusCode(),
+                instance.location(),
+                instance.architecture(),
+                instance.description(),
+                instance.ephemeral(),
+                instance.stateful(),
+                instance.profiles(),
+                instance.config(),
+                instance.devices(),
+                expanded,
+                instance.expandedDevices(),
+                instance.createdAt(),
+                instance.lastUsedAt(),
+                instance.state(),
+                instance.snapshots());
+    }
+
     public Duration duration() {
         return Duration.ofSeconds(seconds);
     }
 
-    /// Returns the remarks of a plan, one for all instances that have the same limit.
+    /// Returns the remarks of a plan, one for all instances that have the same limit. An immediate
+    /// stop has none, since it is an effect of the plan.
     public static List<Remark> remarks(List<ShutdownLimit> limits) {
         record Terms(int seconds, boolean forces) {}
         var groups = new LinkedHashMap<Terms, List<InstanceKey>>();
         for (var limit : limits) {
+            if (limit.isImmediate()) {
+                continue;
+            }
             groups.computeIfAbsent(new Terms(limit.seconds, limit.forces), _ -> new ArrayList<>())
                     .add(limit.instance);
         }

@@ -142,9 +142,7 @@ public record PlannedMove(
     /// Returns the commands of the stock client that come closest, one a line.
     public List<String> commands(StockCommands commands) {
         var lines = new ArrayList<String>();
-        parts.stream()
-                .filter(Part::restarts)
-                .forEach(part -> lines.add(power(commands, "stop", part)));
+        parts.stream().filter(Part::restarts).forEach(part -> lines.add(stop(commands, part)));
         attached().forEach(volume -> lines.add(commands.copyVolume(volume, from, to)));
         parts.forEach(part -> lines.add(commands.move(part.instance(), to)));
         parts.stream()
@@ -156,5 +154,11 @@ public record PlannedMove(
 
     private static String power(StockCommands commands, String verb, Part part) {
         return commands.of(verb, part.instance().name(), part.instance().project());
+    }
+
+    private static String stop(StockCommands commands, Part part) {
+        return part.shutdown().isImmediate()
+                ? commands.of("stop", part.instance().name(), part.instance().project(), "--force")
+                : power(commands, "stop", part);
     }
 }
