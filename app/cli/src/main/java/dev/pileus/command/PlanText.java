@@ -34,7 +34,8 @@ final class PlanText {
             paragraphs.add(List.of(sheet.after()));
             paragraphs.add(remarks(briefing.notes(), messages));
             if (!sheet.commands().isEmpty()) {
-                paragraphs.add(List.of(messages.text("plan.commands") + "\n" + sheet.commands()));
+                paragraphs.add(
+                        List.of(messages.text(sheet.commandsHead()) + "\n" + sheet.commands()));
             }
         } else {
             paragraphs.add(List.of(messages.text("command.details")));

@@ -27,12 +27,13 @@ final class PlanDetails {
         }
         nodes.addAll(RemarkBox.byTone(notes, messages));
         if (!sheet.commands().isEmpty()) {
-            nodes.add(commands(sheet.commands(), messages));
+            nodes.add(commands(sheet, messages));
         }
         return nodes;
     }
 
-    private static Node commands(String all, Messages messages) {
+    private static Node commands(PlanSheet sheet, Messages messages) {
+        var all = sheet.commands();
         var first = Phrase.firstOf(all.lines().toList(), MOST_COMMANDS, "\n");
         var commands = Widgets.uncut(messages.text(first), "mono");
         commands.setId("plan-commands");
@@ -44,6 +45,6 @@ final class PlanDetails {
             copy.setText(messages.text("plan.copied"));
         });
         var box = Widgets.styled(Widgets.row(8, commands, Widgets.gap(), copy), "command-box");
-        return new VBox(6, Widgets.label(messages.text("plan.commands"), "field-title"), box);
+        return new VBox(6, Widgets.uncut(messages.text(sheet.commandsHead()), "field-title"), box);
     }
 }

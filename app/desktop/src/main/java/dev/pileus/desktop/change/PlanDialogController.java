@@ -262,7 +262,12 @@ final class PlanDialogController {
                         : PlanBriefings.ofBegun(planned, messages);
         forecast.show(briefing);
         Widgets.show(retryTitle, failed && effects.isVisible());
-        var content = List.of(planned.after(), planned.commands(), briefing.notes());
+        var content =
+                List.of(
+                        planned.after(),
+                        planned.commandsHead(),
+                        planned.commands(),
+                        briefing.notes());
         if (!content.equals(detailed)) {
             detailed = content;
             details.getChildren().setAll(PlanDetails.of(planned, briefing.notes(), messages));

@@ -138,7 +138,7 @@ public record MaintenancePlan(
         return !domain.isEmpty() && forecast.canRun();
     }
 
-    /// Returns the equivalent commands of the stock client, one a line.
+    /// Returns the nearest commands of the stock client, one a line.
     String commandLines() {
         var lines =
                 forecast.steps().isEmpty()

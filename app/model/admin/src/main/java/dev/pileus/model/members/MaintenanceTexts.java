@@ -66,6 +66,7 @@ public final class MaintenanceTexts {
                 after(forecast),
                 remarks(plan),
                 plan.commandLines(),
+                !forecast.moves().isEmpty(),
                 approval("plan.evacuate", plan));
     }
 
@@ -96,6 +97,7 @@ public final class MaintenanceTexts {
                 after(member, forecast.counts()),
                 remarks(plan),
                 plan.commandLines(),
+                !forecast.moves().isEmpty(),
                 approval("plan.restore", plan));
     }
 

@@ -197,6 +197,13 @@ public record RemovalPlan(
         return RemovalRemarks.onlyCopies(forecast);
     }
 
+    @Override
+    public boolean usesMover() {
+        return forecast.evacuation()
+                .filter(evacuation -> !evacuation.moves().isEmpty())
+                .isPresent();
+    }
+
     /// Shows one row per evacuated instance in place of the single evacuation step.
     @Override
     public List<PlanSheet.Row> rows(Messages messages) {

@@ -13,6 +13,7 @@ import java.util.List;
 /// @param after the number of instances on each member afterwards; may be empty
 /// @param remarks the remarks below the rows
 /// @param commands the equivalent commands of the stock client, one per line
+/// @param approximate whether the console's own mover does better than those commands
 public record PlanSheet(
         String title,
         String subtitle,
@@ -23,12 +24,35 @@ public record PlanSheet(
         String after,
         List<Remark> remarks,
         String commands,
+        boolean approximate,
         Approval approval) {
     public PlanSheet {
         verdicts = List.copyOf(verdicts);
         heads = List.copyOf(heads);
         rows = List.copyOf(rows);
         remarks = List.copyOf(remarks);
+    }
+
+    /// Creates a sheet whose commands do the same as the plan.
+    public PlanSheet(
+            String title,
+            String subtitle,
+            List<Remark> verdicts,
+            List<String> heads,
+            List<Row> rows,
+            String nothing,
+            String after,
+            List<Remark> remarks,
+            String commands,
+            Approval approval) {
+        this(
+                title, subtitle, verdicts, heads, rows, nothing, after, remarks, commands, false,
+                approval);
+    }
+
+    /// Returns the heading of the commands.
+    public Phrase commandsHead() {
+        return Phrase.of(approximate ? "plan.commands.nearest" : "plan.commands");
     }
 
     /// A row of the plan dialog's table: what the change does to one entity, e.g. an instance.

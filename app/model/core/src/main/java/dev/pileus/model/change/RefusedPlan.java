@@ -29,6 +29,7 @@ public record RefusedPlan(PlannedChange draft, Remark obstacle, boolean showsCom
                 "",
                 obstacles(),
                 showsCommands ? sheet.commands() : "",
+                sheet.approximate(),
                 new PlanSheet.Approval(
                         sheet.approval().title(), false, sheet.approval().destructive(), ""));
     }

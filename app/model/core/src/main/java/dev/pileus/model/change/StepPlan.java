@@ -90,6 +90,11 @@ public interface StepPlan extends PlannedChange {
         return "plan.why";
     }
 
+    /// Returns whether the console's own mover runs a step, which no stock command equals.
+    default boolean usesMover() {
+        return false;
+    }
+
     /// Returns the rows of the plan dialog's table; by default, one per step.
     default List<PlanSheet.Row> rows(Messages messages) {
         return steps().stream().map(step -> step.row(messages)).toList();
@@ -198,6 +203,7 @@ public interface StepPlan extends PlannedChange {
                         .map(Step::command)
                         .filter(command -> !command.isEmpty())
                         .collect(Collectors.joining("\n")),
+                usesMover(),
                 new PlanSheet.Approval(
                         messages.text(text("run")),
                         obstacles.isEmpty(),

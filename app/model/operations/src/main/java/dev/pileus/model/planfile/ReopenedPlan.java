@@ -47,6 +47,7 @@ public record ReopenedPlan(
                 sheet.after(),
                 sheet.remarks(),
                 sheet.commands(),
+                sheet.approximate(),
                 new PlanSheet.Approval(
                         approval.title(),
                         approval.possible() && objections.isEmpty(),

@@ -411,6 +411,11 @@ public record InstanceMove(
         return "move.how";
     }
 
+    @Override
+    public boolean usesMover() {
+        return moves.stream().anyMatch(move -> move.planned().isPresent());
+    }
+
     private String command(Move move) {
         var carry = commands.move(move.instance(), move.target());
         var start = commands.of("start", move.instance().name(), move.instance().project());

@@ -189,6 +189,11 @@ record BalancePlan(List<CheckedMove> moves, List<Remark> obstacles, List<Remark>
     }
 
     @Override
+    public boolean usesMover() {
+        return true;
+    }
+
+    @Override
     public boolean isEmpty() {
         return moves.isEmpty() && obstacles.isEmpty();
     }
