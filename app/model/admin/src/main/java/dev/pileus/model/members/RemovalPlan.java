@@ -232,7 +232,29 @@ public record RemovalPlan(
                 default -> rows.add(step.row(messages));
             }
         }
-        return rows;
+        return rows.stream()
+                .map(row ->
+                        forecast.answers() && row.key() instanceof Step
+                                ? asMethod(row, messages)
+                                : row)
+                .toList();
+    }
+
+    /// Puts the action and the effect of a step that moves no instance into the column of methods.
+    private static PlanSheet.Row asMethod(PlanSheet.Row row, Messages messages) {
+        var how =
+                row.meanwhile().isEmpty()
+                        ? row.action()
+                        : messages.text("move.how.because", row.action(), row.meanwhile());
+        return row.showing(row.place(), "", how);
+    }
+
+    /// Follows the table of an evacuation, unless the removal is forced and moves nothing.
+    @Override
+    public List<String> heads() {
+        return forecast.answers()
+                ? List.of("plan.subject", "", "plan.goesTo", "plan.meanwhile", "move.how")
+                : StepPlan.super.heads();
     }
 
     private static PlanSheet.Row row(Step volume, String target, Messages messages) {

@@ -152,7 +152,7 @@ class CephMemberPlansTest {
 
         assertThat(texts(plan.cautions())).contains("only 2 monitors");
         assertThat(plan.rows(ENGLISH))
-                .filteredOn(row -> row.meanwhile().equals("no successor"))
+                .filteredOn(row -> row.why().equals("move: no successor"))
                 .extracting(PlanSheet.Row::tone)
                 .containsExactly(Tone.CAUTION);
     }

@@ -59,6 +59,7 @@ public record PlanSheet(
     ///
     /// @param key identifies the row in progress reports
     /// @param tone the colour of the action and of the impact on users
+    /// @param saved the texts that a plan file holds and compares, whichever cells show them
     public record Row(
             Object key,
             String subject,
@@ -66,7 +67,37 @@ public record PlanSheet(
             String place,
             String meanwhile,
             String why,
-            Tone tone) {}
+            Tone tone,
+            List<String> saved) {
+        public Row {
+            saved = List.copyOf(saved);
+        }
+
+        /// Creates a row of which a plan file holds all cells but the reason.
+        public Row(
+                Object key,
+                String subject,
+                String action,
+                String place,
+                String meanwhile,
+                String why,
+                Tone tone) {
+            this(
+                    key,
+                    subject,
+                    action,
+                    place,
+                    meanwhile,
+                    why,
+                    tone,
+                    List.of(subject, action, place, meanwhile));
+        }
+
+        /// Returns this row with other texts in its last three cells, and the same in a plan file.
+        public Row showing(String otherPlace, String otherMeanwhile, String otherWhy) {
+            return new Row(key, subject, action, otherPlace, otherMeanwhile, otherWhy, tone, saved);
+        }
+    }
 
     /// The button that runs the change.
     ///

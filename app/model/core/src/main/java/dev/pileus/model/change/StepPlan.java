@@ -85,9 +85,9 @@ public interface StepPlan extends PlannedChange {
         return "plan.effect";
     }
 
-    /// Returns the message key for the header of the last column.
-    default String whyHead() {
-        return "plan.why";
+    /// Returns the message keys for the headers of the five columns. An empty key hides the second.
+    default List<String> heads() {
+        return List.of("plan.subject", "plan.action", "plan.goesTo", effectHead(), "plan.why");
     }
 
     /// Returns whether the console's own mover runs a step, which no stock command equals.
@@ -182,17 +182,18 @@ public interface StepPlan extends PlannedChange {
         var rows = rows(messages);
         var obstacles = obstacles();
         var steps = steps();
+        var heads = heads();
         var limits = steps.stream().flatMap(step -> Stopping.of(step.task()).stream()).toList();
         return new PlanSheet(
                 messages.text(text("title")),
                 messages.text(subtitle()),
                 verdicts(),
                 List.of(
-                        messages.text("plan.subject"),
-                        messages.text("plan.action"),
-                        head("plan.goesTo", rows, PlanSheet.Row::place, messages),
-                        head(effectHead(), rows, PlanSheet.Row::meanwhile, messages),
-                        head(whyHead(), rows, PlanSheet.Row::why, messages)),
+                        messages.text(heads.get(0)),
+                        heads.get(1).isEmpty() ? "" : messages.text(heads.get(1)),
+                        head(heads.get(2), rows, PlanSheet.Row::place, messages),
+                        head(heads.get(3), rows, PlanSheet.Row::meanwhile, messages),
+                        head(heads.get(4), rows, PlanSheet.Row::why, messages)),
                 rows,
                 "",
                 "",

@@ -166,7 +166,8 @@ final class Consequences {
     }
 
     private static String row(PlanSheet.Row row) {
-        return Stream.of(row.subject(), row.action(), withoutGuess(row.place()), row.meanwhile())
+        return row.saved().stream()
+                .map(Consequences::withoutGuess)
                 .filter(cell -> !cell.isEmpty())
                 .collect(Collectors.joining(" · "));
     }

@@ -39,6 +39,8 @@ class MoveSheetsTest {
     private final ClusterImage image =
             Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3")
                     .running("m1", "web")
+                    .uses("m1", 20, 1)
+                    .uses("m2", 4, 1)
                     .add(Guest.running("away").on("m2").with(Instance.EVACUATE_ORIGIN, "m3"))
                     .status("Evacuated", "m3")
                     .image();
@@ -64,6 +66,36 @@ class MoveSheetsTest {
         var sheet = sheet(new MemberRequest.Evacuate("m1", EvacuationMode.STOP));
 
         assertThat(PlanCase.ENGLISH.text(sheet.commandsHead())).isEqualTo("Equivalent command");
+    }
+
+    @Test
+    void aMoveHasTheTableOfAnEvacuation() {
+        assertThat(sheet(MOVE).heads()).isEqualTo(sheet(EVACUATION).heads());
+        assertThat(cells(MOVE)).isEqualTo(cells(EVACUATION));
+    }
+
+    @Test
+    void aRemovalAddsItsOwnStepsToThatTable() {
+        assertThat(sheet(REMOVAL).heads())
+                .containsExactly("What", "", "Goes to", "Down for", "How");
+        assertThat(cells(REMOVAL))
+                .containsExactly(
+                        cells(EVACUATION).getFirst(),
+                        List.of("m1", "", "", "leave: its storage will be deleted"));
+    }
+
+    @Test
+    void balanceGivesTheSameDowntime() {
+        assertThat(sheet(BALANCE).heads())
+                .containsExactly("Instance", "Action", "", "Down for", "Why");
+        assertThat(sheet(BALANCE).rows().getFirst().meanwhile())
+                .isEqualTo(sheet(EVACUATION).rows().getFirst().meanwhile());
+    }
+
+    private List<List<String>> cells(PlanRequest request) {
+        return sheet(request).rows().stream()
+                .map(row -> List.of(row.subject(), row.place(), row.meanwhile(), row.why()))
+                .toList();
     }
 
     private PlanSheet sheet(PlanRequest request) {

@@ -16,7 +16,6 @@ import dev.pileus.model.forecast.start.Hazard;
 import dev.pileus.model.forecast.start.StartRisk;
 import dev.pileus.model.forecast.status.InstanceTexts;
 import dev.pileus.model.instances.apart.ApartBreaks;
-import dev.pileus.model.instances.mover.MoveTexts;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -108,6 +107,11 @@ public record InstanceMove(
             return new Move(instance, from, target, manner, disk, planned, risks);
         }
 
+        /// Returns the downtime if the whole disk is copied after the stop.
+        Duration estimate() {
+            return RESTART.plusSeconds(disk / BYTES_PER_SECOND);
+        }
+
         /// Describes the downtime, with an estimated duration if the instance restarts and its disk
         /// usage is known.
         Phrase pause() {
@@ -116,10 +120,7 @@ public record InstanceMove(
                 return Phrase.of("members.move.manner.briefly");
             }
             return manner == Manner.RESTARTS && disk > 0
-                    ? Phrase.of(
-                            "members.move.pause",
-                            RESTART.plusSeconds(disk / BYTES_PER_SECOND),
-                            new Phrase.Bytes(disk))
+                    ? Phrase.of("members.move.pause", estimate(), new Phrase.Bytes(disk))
                     : manner.text();
         }
     }
@@ -375,40 +376,19 @@ public record InstanceMove(
                         .map(move -> move.instance().title())
                         .collect(Collectors.joining(", ")),
                 Phrase.of("members.move.step", first.from(), first.target()),
-                group.stream()
-                        .filter(move -> move.manner() == Manner.RESTARTS)
-                        .findFirst()
-                        .orElse(first)
-                        .pause(),
+                MoveRows.longestDown(group).pause(),
                 command(first),
                 new InstanceMoveTask(group, cautions));
     }
 
     @Override
     public List<PlanSheet.Row> rows(Messages messages) {
-        var rows = new ArrayList<PlanSheet.Row>();
-        for (var group : groups()) {
-            var row = step(group).row(messages);
-            var first = group.getFirst();
-            var how =
-                    first.planned()
-                            .map(move -> messages.text(MoveTexts.how(move, first.instance())));
-            rows.add(
-                    new PlanSheet.Row(
-                            row.key(),
-                            row.subject(),
-                            row.action(),
-                            "",
-                            row.meanwhile(),
-                            how.orElse(""),
-                            row.tone()));
-        }
-        return rows;
+        return steps().stream().map(step -> MoveRows.of(step, messages)).toList();
     }
 
     @Override
-    public String whyHead() {
-        return "move.how";
+    public List<String> heads() {
+        return List.of("plan.instance", "", "plan.goesTo", "plan.meanwhile", "move.how");
     }
 
     @Override

@@ -19,6 +19,7 @@ import dev.pileus.model.cluster.state.ShutdownLimit;
 import dev.pileus.model.cluster.state.ShutdownLimit.Stopping;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.status.DoubtTexts;
+import dev.pileus.model.instances.move.MoveRows;
 import dev.pileus.model.instances.move.ReplicaReadiness;
 import dev.pileus.model.instances.mover.MoveBatch;
 import dev.pileus.model.text.Messages;
@@ -149,6 +150,14 @@ record BalancePlan(List<CheckedMove> moves, List<Remark> obstacles, List<Remark>
             return all.stream().findFirst();
         }
 
+        PlanSheet.Row row(Messages messages) {
+            return step().row(messages)
+                    .showing(
+                            "",
+                            messages.text(MoveRows.downFor(planned)),
+                            messages.text(move.reason().text()));
+        }
+
         Step step() {
             return new Step(
                     planned.subject(), planned.action(), planned.effect(), planned.command(), this);
@@ -172,20 +181,13 @@ record BalancePlan(List<CheckedMove> moves, List<Remark> obstacles, List<Remark>
 
     @Override
     public List<PlanSheet.Row> rows(Messages messages) {
-        return moves.stream()
-                .map(one -> {
-                    var row = one.step().row(messages);
-                    var why = messages.text(one.move.reason().text());
-                    return new PlanSheet.Row(
-                            one.step(),
-                            row.subject(),
-                            row.action(),
-                            "",
-                            row.meanwhile(),
-                            why,
-                            Tone.OK);
-                })
-                .toList();
+        return moves.stream().map(checked -> checked.row(messages)).toList();
+    }
+
+    /// Keeps the action, which names the source too, and gives the reason in place of the method.
+    @Override
+    public List<String> heads() {
+        return List.of("plan.instance", "plan.action", "plan.goesTo", "plan.meanwhile", "plan.why");
     }
 
     @Override
