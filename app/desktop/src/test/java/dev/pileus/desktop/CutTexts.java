@@ -17,14 +17,14 @@ import javafx.scene.text.Text;
 
 /// Finds the texts of a scene that cannot be read in full: those that end in an ellipsis, and those
 /// that reach beyond the side of a table, a scroll pane, a row of tabs or the window.
-final class CutTexts {
+public final class CutTexts {
     /// The style class of free text of any length, which may be shortened if a tooltip has it.
     private static final String FREE_TEXT = "excerpt";
 
     private CutTexts() {}
 
     /// Describes each cut text below a node. FX thread only.
-    static List<String> in(Node root) {
+    public static List<String> in(Node root) {
         return within(root, boundsOf(root)).distinct().toList();
     }
 

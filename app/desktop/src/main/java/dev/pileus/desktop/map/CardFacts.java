@@ -210,12 +210,12 @@ final class CardFacts {
             note = messages.text("map.row.from", move.get().from());
         } else if (move.isPresent()) {
             role = Role.LEAVES;
-            var copied = move.get().copied();
-            note =
-                    messages.text(
-                            copied.isEmpty() ? "map.row.to" : "map.row.copying",
-                            move.get().to(),
-                            copied);
+            note = messages.text("map.row.to", move.get().to());
+        }
+        if (role == Role.LEAVES && move.isPresent() && !move.get().copied().isEmpty()) {
+            // The progress takes the room of the rule and of the memory.
+            var copying = messages.text("map.row.copying", move.get().to(), move.get().copied());
+            return new Row(dot, role, ringed, "", false, copying, "");
         }
         return new Row(
                 dot,

@@ -60,6 +60,11 @@ final class DrawnMoves {
         return moves.values().stream().filter(move -> move.to().equals(member)).toList();
     }
 
+    /// Returns the running moves whose servers report how much they have copied.
+    List<Transit> copying() {
+        return moves.values().stream().filter(move -> !move.copied().isEmpty()).toList();
+    }
+
     private List<Transit> from(String member) {
         return moves.values().stream().filter(move -> move.from().equals(member)).toList();
     }

@@ -8,6 +8,7 @@ import javafx.css.PseudoClass;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.control.OverrunStyle;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
@@ -54,6 +55,11 @@ final class InstanceRow extends Pane {
         rule.pseudoClassStateChanged(BROKEN, row.broken());
         note.setText(row.note());
         memory.setText(row.memory());
+        // A long name of the target must not cut off the progress after it.
+        note.setTextOverrun(
+                row.role() == CardFacts.Role.LEAVES
+                        ? OverrunStyle.CENTER_ELLIPSIS
+                        : OverrunStyle.ELLIPSIS);
         style(this, row.role());
         style(dot, row.dot().tone());
         dot.pseudoClassStateChanged(UP, row.dot().isUp());
@@ -85,6 +91,12 @@ final class InstanceRow extends Pane {
         CardList.place(memory, memoryLeft, middle, getWidth() - memoryLeft);
         double noteLeft =
                 Math.min(memoryLeft, getWidth() - Math.clamp(getWidth() * 0.46, 156, 230));
+        if (shown != null && shown.role() == CardFacts.Role.LEAVES && memory.getText().isEmpty()) {
+            noteLeft =
+                    Math.min(
+                            noteLeft,
+                            Math.max(RULE_LEFT, memoryLeft - 4 - Math.ceil(note.prefWidth(-1))));
+        }
         CardList.place(note, noteLeft, middle, memoryLeft - noteLeft - 4);
         double room = noteLeft - GAP - NAME_LEFT;
         double ruleWidth = rule.isVisible() ? rule.prefWidth(-1) + GAP : 0;

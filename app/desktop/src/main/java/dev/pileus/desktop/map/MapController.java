@@ -254,15 +254,16 @@ public final class MapController {
         if (past.isPresent()) {
             return;
         }
-        cards = CardContent.allOf(MoveMark.withoutTemporary(image));
+        var lasting = MoveMark.withoutTemporary(image);
+        cards = CardContent.allOf(lasting);
         cards.replaceAll((_, card) -> card.marking(failed));
-        facts = new CardFacts(image, moves.orRunning(image), texts);
+        facts = new CardFacts(lasting, moves.orRunning(image), texts);
         impacts = FailureMarks.ofDomains(image);
         expected = new ExpectedMembers(image, actions.joining()).all();
         groupNames = image.groups().stream().map(group -> group.name()).toList();
         underway = actions.underway();
         boolean isAlone = image.isRead() && !image.cluster().enabled();
-        summary.setText(isAlone || cards.isEmpty() ? "" : texts.summary(image));
+        summary.setText(isAlone || cards.isEmpty() ? "" : texts.summary(lasting));
         alone.setVisible(isAlone);
         stage.setVisible(!isAlone);
         tray.setVisible(!isAlone);
@@ -391,7 +392,7 @@ public final class MapController {
         }
         var members = selection.members();
         var failure = FailureMarks.NONE;
-        var remark = footer.remarkOn(shown);
+        var remark = footer.remarkOn(shown, facts.moves().copying());
         if (footer.previewsFailure().get()
                 && !members.isEmpty()
                 && !shown.pending().contains(Part.INSTANCES)) {

@@ -4,8 +4,10 @@ import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.cluster.live.LinkTexts;
+import dev.pileus.model.members.maintenance.MaintenanceProgress.Transit;
 import dev.pileus.model.text.Messages;
 import java.util.List;
+import java.util.stream.Collectors;
 import javafx.beans.property.BooleanProperty;
 import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
@@ -82,7 +84,9 @@ final class MapFooter extends HBox {
     }
 
     /// Returns what there is to say while no failure is marked; empty for nothing.
-    String remarkOn(ClusterImage image) {
+    ///
+    /// @param copying the running copies, whose progress a card without rows cannot show
+    String remarkOn(ClusterImage image, List<Transit> copying) {
         if (image.pending().contains(Part.INSTANCES)) {
             return messages.text("map.loading.instances");
         }
@@ -94,7 +98,20 @@ final class MapFooter extends HBox {
                 .map(unread -> messages.text(LinkTexts.message(unread.trouble())))
                 .map(reason -> messages.text("map.instances.outdated", reason))
                 .findFirst()
-                .orElse("");
+                .orElseGet(() -> progress(copying));
+    }
+
+    private String progress(List<Transit> copying) {
+        var copies =
+                copying.stream()
+                        .map(move ->
+                                messages.text(
+                                        "map.copy",
+                                        move.instance().title(),
+                                        move.to(),
+                                        move.copied()))
+                        .collect(Collectors.joining(" · "));
+        return copies.isEmpty() ? "" : messages.text("map.copies", copies);
     }
 
     /// Shows the legend for the map's replication edges, or a remark.
