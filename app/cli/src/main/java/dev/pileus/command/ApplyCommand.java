@@ -52,8 +52,19 @@ final class ApplyCommand extends ConsoleCommand {
     @Option(names = "--again", description = "run a plan that was applied on this computer before")
     boolean again;
 
+    @Option(
+            names = "--reason",
+            paramLabel = "TEXT",
+            description = "why you do it, for other consoles to show")
+    String reason = "";
+
     @Override
     protected int run(Invocation invocation) throws InterruptedException {
+        if (reason.length() > Consent.LONGEST_REASON) {
+            throw new CommandFailure(
+                    Phrase.of("command.apply.longReason", Consent.LONGEST_REASON),
+                    CommandFailure.USAGE);
+        }
         try {
             var saved = PlanFormat.open(file);
             var application =
@@ -87,7 +98,7 @@ final class ApplyCommand extends ConsoleCommand {
             invocation.println(Phrase.of("command.apply.same"));
             return 0;
         }
-        var consent = options.obtain(plan, cluster, invocation);
+        var consent = options.obtain(plan, cluster, invocation).because(reason);
         if (options.asks(plan, cluster)) {
             // Recomputes the plan: the cluster may have changed while the user answered the
             // prompts.

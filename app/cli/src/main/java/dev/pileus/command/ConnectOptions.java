@@ -2,6 +2,7 @@ package dev.pileus.command;
 
 import dev.pileus.model.backup.job.JobAccess;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.work.ConsoleProcess;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.ClusterMarks;
 import dev.pileus.model.connections.CommandLineLogin;
@@ -223,7 +224,7 @@ public final class ConnectOptions {
                 new OwnIdentity(
                         invocation.directory(),
                         new ClientCertificates(invocation.clock(), new SecureRandom()),
-                        OwnIdentity.userAtHost());
+                        ConsoleProcess.current().owner());
         return new Connector(book, invocation.environment().remotes(), own, invocation.clock());
     }
 

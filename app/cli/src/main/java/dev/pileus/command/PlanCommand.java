@@ -9,12 +9,14 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.cluster.state.HeldMemory;
+import dev.pileus.model.cluster.work.WorkRecords;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.move.MoveMark;
 import dev.pileus.model.instances.InstanceRequest;
 import dev.pileus.model.instances.mover.FinishMoveRequest;
 import dev.pileus.model.members.MemberRequest;
+import dev.pileus.model.members.ReleaseWorkRequest;
 import dev.pileus.model.rolling.report.RunWords;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
@@ -42,6 +44,7 @@ import picocli.CommandLine.TypeConversionException;
             PlanCommand.Remove.class,
             PlanCommand.Move.class,
             PlanCommand.FinishMove.class,
+            PlanCommand.Release.class,
             PlanCommand.Balance.class,
             PlanCertificateCommand.class
         })
@@ -176,6 +179,26 @@ final class PlanCommand {
                 throw new CommandFailure(Phrase.of("command.plan.noMove", key.title()));
             }
             return new FinishMoveRequest(key);
+        }
+    }
+
+    @Command(
+            name = "release",
+            description =
+                    "Plans releasing the work of another console, which holds other work back.")
+    static final class Release extends PlanningCommand {
+        @Parameters(
+                paramLabel = "ID",
+                description = "the work, as a refusal or pileus check names it")
+        String id = "";
+
+        @Override
+        PlanRequest request(ConnectedCluster cluster, ClusterImage image) {
+            ClusterReading.require(image, Part.PROFILES);
+            if (WorkRecords.in(image).stream().noneMatch(work -> work.id().equals(id))) {
+                throw new CommandFailure(Phrase.of("command.plan.noWork", id));
+            }
+            return new ReleaseWorkRequest(id);
         }
     }
 

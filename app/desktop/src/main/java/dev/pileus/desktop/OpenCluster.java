@@ -126,16 +126,7 @@ final class OpenCluster implements AutoCloseable {
         var api = connection.api();
         var clock = services.time().withZone(ZoneId.systemDefault());
         var sources = new Sources(connection, remote, services.book(), services.connector(), clock);
-        plans =
-                new PlanService(
-                        shell,
-                        shown,
-                        activity,
-                        tasks,
-                        sources,
-                        this::refresh,
-                        live::observe,
-                        lifetime);
+        plans = new PlanService(shell, shown, activity, tasks, sources, this::refresh, lifetime);
         shell.actions().proposeWith(plans::propose, lifetime);
         context = new ClusterContext(shell, shown, connection, plans, tasks, remote, lifetime);
         var maintenance = new Maintenance(context, operations);

@@ -323,7 +323,7 @@ class MembershipIT {
                                 false),
                         window.image(),
                         window.services().connector(),
-                        new Consent(true, List.of(), Optional.empty(), false));
+                        new Consent(true, List.of(), Optional.empty(), false, ""));
     }
 
     private static void awaitNothingOf(String name, LiveConsole window) {

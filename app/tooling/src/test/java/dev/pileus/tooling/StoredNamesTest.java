@@ -69,6 +69,7 @@ class StoredNamesTest {
             takeover-stage Takeover$Stage
             unread-part UnreadPart$Part
             volume-kind VolumeName$Kind
+            work-record WorkRecord
             """;
 
     private final Set<String> names = new TreeSet<>();

@@ -23,6 +23,10 @@ public record MemberUpdate(
         return new MemberUpdate(roles, other, description, config, groups);
     }
 
+    public MemberUpdate withConfig(Map<String, String> other) {
+        return new MemberUpdate(roles, failureDomain, description, other, groups);
+    }
+
     public MemberUpdate withGroups(List<String> others) {
         return new MemberUpdate(roles, failureDomain, description, config, others);
     }

@@ -61,7 +61,6 @@ public final class PlanService {
     /// Creates the plan service for one connection.
     ///
     /// @param refresh reloads the cluster; called after each change
-    /// @param observations adds a value to the live image
     /// @param lifetime ends when the cluster is no longer shown
     public PlanService(
             Shell shell,
@@ -70,12 +69,11 @@ public final class PlanService {
             Tasks tasks,
             Sources sources,
             Runnable refresh,
-            Consumer<Record> observations,
             Lifetime lifetime) {
         this.shell = shell;
         this.cluster = cluster;
         this.activity = new PlanActivity(activity, shell, cluster.image(), lifetime, work);
-        this.heldRestores = new HeldRestores(activity, observations, lifetime);
+        this.heldRestores = new HeldRestores(activity, lifetime);
         this.tasks = tasks;
         this.connection = sources.connection();
         this.planning = new WindowPlanning(shell, cluster, tasks, sources, lifetime);

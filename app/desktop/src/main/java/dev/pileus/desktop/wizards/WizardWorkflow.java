@@ -77,7 +77,8 @@ public abstract class WizardWorkflow<P> implements AutoCloseable {
     /// the plan dialog. The consent covers a production cluster only while the confirmation box is
     /// ticked.
     protected final Consent consent() {
-        return new Consent(true, List.of(), Optional.empty(), question.isPresent() && agreed.get());
+        return new Consent(
+                true, List.of(), Optional.empty(), question.isPresent() && agreed.get(), "");
     }
 
     /// Returns whether advancing from a page changes the cluster directly, with no plan to confirm.

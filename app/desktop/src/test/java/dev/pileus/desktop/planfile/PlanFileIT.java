@@ -84,7 +84,6 @@ class PlanFileIT {
                                     services.connector(),
                                     Clock.systemUTC()),
                             () -> {},
-                            _ -> {},
                             lifetime);
             var context =
                     new ClusterContext(

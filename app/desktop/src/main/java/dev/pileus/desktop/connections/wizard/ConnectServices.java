@@ -3,6 +3,7 @@ package dev.pileus.desktop.connections.wizard;
 import dev.pileus.client.remotes.ClientEnvironment;
 import dev.pileus.client.remotes.FoundRemotes;
 import dev.pileus.client.remotes.ImageRemote;
+import dev.pileus.model.cluster.work.ConsoleProcess;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.ConnectionBook;
 import dev.pileus.model.connections.ConnectionNames;
@@ -52,7 +53,7 @@ public record ConnectServices(
     /// Creates the services for a configuration directory, with the given source of remotes.
     public static ConnectServices in(
             Path directory, InstantSource time, Supplier<FoundRemotes> remotes) throws IOException {
-        var self = OwnIdentity.userAtHost();
+        var self = ConsoleProcess.current().owner();
         var book = ConnectionBook.in(directory);
         var own =
                 new OwnIdentity(directory, new ClientCertificates(time, new SecureRandom()), self);

@@ -106,7 +106,6 @@ class OutageWindowIT {
                         tasks,
                         sources,
                         () -> {},
-                        _ -> {},
                         lifetime);
         var context =
                 new ClusterContext(

@@ -1,5 +1,6 @@
 package dev.pileus.model.members;
 
+import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet;
@@ -16,6 +17,8 @@ import dev.pileus.model.change.expected.InstanceResult;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.work.WorkClaim;
+import dev.pileus.model.cluster.work.WorkRecord;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.StockCommands;
@@ -52,7 +55,7 @@ import java.util.stream.Stream;
 ///
 /// @param domain the member's new failure domain; empty to keep the current one
 /// @param ceph whether the member is evacuated while its Ceph daemons keep running
-/// @param notes the effects that offer another way
+/// @param notes the effects that offer another way, or tell why the member was evacuated
 public record MaintenancePlan(
         MaintenanceForecast forecast,
         StockCommands commands,
@@ -97,8 +100,19 @@ public record MaintenancePlan(
             String domain,
             StockCommands commands) {
         var forecast = RestoreForecast.of(image, member, mode, commands.remote());
+        var notes =
+                image
+                        .member(member)
+                        .flatMap(found -> WorkRecord.ofMaintenance(found.member()))
+                        .stream()
+                        .map(work ->
+                                Effect.of(
+                                                Effect.Kind.NOTE,
+                                                new Affected(Affected.Type.MEMBER, member),
+                                                "work.evacuated")
+                                        .because(work.attribution()));
         return new MaintenancePlan(
-                forecast, commands, domain, false, ServiceWarnings.NONE, List.of());
+                forecast, commands, domain, false, ServiceWarnings.NONE, notes.toList());
     }
 
     /// Returns this plan, or a [RefusedPlan] if a fault that Health reports is certain to fail it.
@@ -182,6 +196,11 @@ public record MaintenancePlan(
     @Override
     public boolean isNoticed() {
         return true;
+    }
+
+    @Override
+    public Optional<WorkClaim> claim() {
+        return Optional.of(forecast.claim());
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.work.WorkClaim;
 import dev.pileus.model.forecast.StockCommand;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.forecast.VolumeMove;
@@ -266,6 +267,14 @@ public record RemovalPlan(
                 messages.text(volume.effect()),
                 "",
                 Tone.OK);
+    }
+
+    @Override
+    public Optional<WorkClaim> claim() {
+        return Optional.of(
+                forecast.evacuation()
+                        .map(evacuation -> evacuation.claim().as(WorkClaim.Kind.REMOVAL))
+                        .orElse(WorkClaim.of(WorkClaim.Kind.REMOVAL, forecast.member())));
     }
 
     @Override

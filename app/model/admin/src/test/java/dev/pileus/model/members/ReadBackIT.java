@@ -161,7 +161,8 @@ class ReadBackIT {
                         List.of(),
                         List.of(),
                         List.of(),
-                        List.of()),
+                        List.of(),
+                        plan.claim()),
                 commands(console));
     }
 

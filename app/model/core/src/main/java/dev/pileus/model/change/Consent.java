@@ -12,14 +12,18 @@ import java.util.Optional;
 /// @param cautions the cautions that it showed
 /// @param acknowledgement the statement that the user has ticked
 /// @param production whether the user has confirmed that a production cluster is meant
+/// @param reason why the user does it, for other consoles to show; may be empty
 public record Consent(
         boolean reviewed,
         List<Remark> cautions,
         Optional<Phrase> acknowledgement,
-        boolean production) {
+        boolean production,
+        String reason) {
+
+    public static final int LONGEST_REASON = 200;
 
     /// The consent to a change that the user has asked for without seeing its plan.
-    public static final Consent NONE = new Consent(false, List.of(), Optional.empty(), false);
+    public static final Consent NONE = new Consent(false, List.of(), Optional.empty(), false, "");
 
     public Consent {
         cautions = List.copyOf(cautions);
@@ -27,12 +31,21 @@ public record Consent(
 
     /// Returns the consent of a user who has read the plan and ticked its acknowledgement.
     public static Consent to(PlannedChange plan) {
-        return new Consent(true, plan.cautions(), plan.acknowledgement(), false);
+        return new Consent(true, plan.cautions(), plan.acknowledgement(), false, "");
     }
 
     /// Returns a copy in which the user has also confirmed that a production cluster may be
     /// changed.
     public Consent onProduction() {
-        return new Consent(reviewed, cautions, acknowledgement, true);
+        return new Consent(reviewed, cautions, acknowledgement, true, reason);
+    }
+
+    /// Returns a copy with a reason, as one line of at most [#LONGEST_REASON] characters.
+    public Consent because(String text) {
+        var line = text.replaceAll("[\\p{Cc}\\s]+", " ").strip();
+        if (line.length() > LONGEST_REASON) {
+            throw new IllegalArgumentException("The reason is too long");
+        }
+        return new Consent(reviewed, cautions, acknowledgement, production, line);
     }
 }

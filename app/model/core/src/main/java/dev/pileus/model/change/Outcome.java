@@ -74,6 +74,12 @@ public record Outcome(
         return new Outcome(isDone, remarks, states, Optional.of(other), report, findings);
     }
 
+    Outcome withRemark(Remark further) {
+        var all = new ArrayList<>(remarks);
+        all.add(further);
+        return new Outcome(isDone, all, states, followUp, report, findings);
+    }
+
     /// Returns the outcome of a failed plan with the differences of its completed steps.
     Outcome withDifferences(List<ResultFinding> differences) {
         var all = new ArrayList<>(remarks);

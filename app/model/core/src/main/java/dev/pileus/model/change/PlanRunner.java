@@ -15,6 +15,7 @@ import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,7 @@ public final class PlanRunner {
     private final Supplier<ConnectionMark> mark;
     private final WorkEvents events;
     private final Poller.Timer timer;
+    private final boolean ofRun;
 
     /// The expected results of the completed steps of plans that may be retried.
     private final Map<PlannedChange, Map<Object, List<Postcondition>>> completedSteps =
@@ -44,14 +46,16 @@ public final class PlanRunner {
     ///
     /// @param mark returns the connection's current purpose and read-only flag
     public PlanRunner(ServerApi server, Supplier<ConnectionMark> mark) {
-        this(server, mark, new WorkEvents(), Poller.Timer.SYSTEM);
+        this(server, mark, new WorkEvents(), Poller.Timer.SYSTEM, false);
     }
 
     private PlanRunner(
             @Nullable ServerApi server,
             Supplier<ConnectionMark> mark,
             WorkEvents events,
-            Poller.Timer timer) {
+            Poller.Timer timer,
+            boolean ofRun) {
+        this.ofRun = ofRun;
         this.timer = timer;
         this.events = events;
         this.server = server;
@@ -61,19 +65,28 @@ public final class PlanRunner {
     /// Creates a runner whose failed plans and repairs appear in the cluster's history.
     public static PlanRunner of(ClusterConnection connection) {
         return new PlanRunner(
-                connection.api(), connection::mark, connection.workEvents(), Poller.Timer.SYSTEM);
+                connection.api(),
+                connection::mark,
+                connection.workEvents(),
+                Poller.Timer.SYSTEM,
+                false);
     }
 
     /// Creates a runner for plans that change only files of this computer or of a backup store. It
     /// has no connection, and so no read-only or production mark.
     public static PlanRunner withoutServer() {
         return new PlanRunner(
-                null, () -> ConnectionMark.NONE, new WorkEvents(), Poller.Timer.SYSTEM);
+                null, () -> ConnectionMark.NONE, new WorkEvents(), Poller.Timer.SYSTEM, false);
     }
 
     /// Returns a runner for the same connection whose read-back uses another clock.
     public PlanRunner withTimer(Poller.Timer other) {
-        return new PlanRunner(server, mark, events, other);
+        return new PlanRunner(server, mark, events, other, ofRun);
+    }
+
+    /// Returns a runner for the steps of the rolling maintenance that locks the cluster.
+    public PlanRunner forRollingRun() {
+        return new PlanRunner(server, mark, events, timer, true);
     }
 
     /// Returns why a plan would be refused; empty if it would run. Does not block.
@@ -155,13 +168,33 @@ public final class PlanRunner {
     }
 
     /// Runs a plan and blocks until it has ended. A refused plan sends no request; its outcome
-    /// holds the [#refusals]. The results that the plan expects are then read back from the server,
-    /// and the outcome is not done if one differs harmfully or cannot be confirmed.
+    /// holds the [#refusals]. A plan with a claim is recorded in the cluster first, and is refused
+    /// if that shows conflicting work. The results that the plan expects are then read back from
+    /// the server, and the outcome is not done if one differs harmfully or cannot be confirmed.
     public Outcome run(PlannedChange plan, Consent consent, Progress progress) {
         var refusals = refusals(plan, consent);
         if (!refusals.isEmpty()) {
             return Outcome.failed(refusals);
         }
+        var claim = plan.claim();
+        if (claim.isEmpty() || server == null) {
+            return carryOut(plan, progress);
+        }
+        try (var lease =
+                new WorkLease(
+                        server, InstantSource.system(), claim.get(), consent.reason(), ofRun)) {
+            var refusal = lease.acquire(progress);
+            if (refusal.isPresent()) {
+                return Outcome.failed(List.of(refusal.get()));
+            }
+            var outcome = carryOut(plan, lease.guard(progress));
+            return lease.isLost() && !outcome.isDone()
+                    ? outcome.withRemark(Remark.caution("work.lost"))
+                    : outcome;
+        }
+    }
+
+    private Outcome carryOut(PlannedChange plan, Progress progress) {
         var readBack =
                 new ReadBack(
                         new Poller(server, timer, progress::isStopped),

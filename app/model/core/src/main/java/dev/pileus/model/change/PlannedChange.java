@@ -2,6 +2,7 @@ package dev.pileus.model.change;
 
 import dev.pileus.model.change.PlanSheet.State;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.work.WorkClaim;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -116,6 +117,12 @@ public interface PlannedChange {
     /// Returns the title for the activity pane; empty if the pane already shows the server's own
     /// operation.
     default Optional<Phrase> activity() {
+        return Optional.empty();
+    }
+
+    /// Returns what the change works on, which the runner records in the cluster while it runs;
+    /// empty for a change that other consoles need not wait for.
+    default Optional<WorkClaim> claim() {
         return Optional.empty();
     }
 

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Turns requests into plans for the window, the command line and plan files. A plan is refused if
-/// the client lacks a right of its footprint, or if a rolling maintenance or a repair holds one of
-/// its members.
+/// the client lacks a right of its footprint, or if other work holds its members or conflicts with
+/// its claim.
 public final class Planner {
     private Planner() {}
 
@@ -51,6 +51,7 @@ public final class Planner {
                 .or(() ->
                         conflicts(footprint, image)
                                 .findFirst()
+                                .or(() -> draft.claim().flatMap(OwnWork.of(image)::refusal))
                                 .map(why -> new RefusedPlan(draft, why, false)))
                 .orElse(draft);
     }

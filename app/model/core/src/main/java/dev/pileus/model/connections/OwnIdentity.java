@@ -1,17 +1,11 @@
 package dev.pileus.model.connections;
 
-import dev.pileus.base.LimitedInput;
-import dev.pileus.base.ProcessVariables;
 import dev.pileus.trust.ClientCertificates;
 import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.IdentityFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /// The console's own client certificate, created on first use and stored on disk. Thread-safe.
 public final class OwnIdentity {
@@ -45,30 +39,5 @@ public final class OwnIdentity {
             return made;
         }
         return files.load();
-    }
-
-    /// Returns `user@host` of this process, the usual name of the certificate.
-    public static String userAtHost() {
-        return System.getProperty("user.name") + "@" + hostName();
-    }
-
-    /// Returns this machine's host name without a network lookup, which could take seconds.
-    private static String hostName() {
-        return Stream.of("COMPUTERNAME", "HOSTNAME")
-                .map(ProcessVariables.ofThisProcess()::get)
-                .filter(Objects::nonNull)
-                .findFirst()
-                .or(OwnIdentity::hostNameInFile)
-                .map(String::strip)
-                .filter(Predicate.not(String::isEmpty))
-                .orElse("pileus");
-    }
-
-    private static Optional<String> hostNameInFile() {
-        try {
-            return Optional.of(LimitedInput.smallText(Path.of("/etc/hostname")));
-        } catch (IOException absent) {
-            return Optional.empty();
-        }
     }
 }

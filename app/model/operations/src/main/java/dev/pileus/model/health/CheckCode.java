@@ -38,7 +38,8 @@ public enum CheckCode {
     BACKUPS,
     LEFT_PAUSED,
     APART,
-    UNFINISHED_MOVE;
+    UNFINISHED_MOVE,
+    OPEN_WORK;
 
     /// Returns what the check looks for, such as "Offline members".
     public Phrase title() {

@@ -9,6 +9,7 @@ import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.work.WorkClaim;
 import dev.pileus.model.join.check.JoinCheck;
 import dev.pileus.model.join.data.DataItem;
 import dev.pileus.model.join.data.DataReturn;
@@ -66,6 +67,11 @@ public record MembershipPlan(
                         .isPresent();
         return new MembershipPlan(
                 request, checks, Optional.empty(), Optional.empty(), List.of(), resumes);
+    }
+
+    @Override
+    public Optional<WorkClaim> claim() {
+        return Optional.of(WorkClaim.of(WorkClaim.Kind.JOIN, request.target().name()));
     }
 
     /// Returns where each instance and volume comes back from, the worst first. That is unknown,

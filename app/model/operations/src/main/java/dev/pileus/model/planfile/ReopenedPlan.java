@@ -7,6 +7,7 @@ import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.work.WorkClaim;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -114,6 +115,11 @@ public record ReopenedPlan(
     @Override
     public Optional<Phrase> activity() {
         return current.activity();
+    }
+
+    @Override
+    public Optional<WorkClaim> claim() {
+        return current.claim();
     }
 
     @Override

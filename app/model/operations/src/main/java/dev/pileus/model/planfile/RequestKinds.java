@@ -25,6 +25,7 @@ import dev.pileus.model.join.MembershipRequest;
 import dev.pileus.model.join.token.FormationRequest;
 import dev.pileus.model.members.GroupRequest;
 import dev.pileus.model.members.MemberRequest;
+import dev.pileus.model.members.ReleaseWorkRequest;
 import dev.pileus.model.members.tokens.RevokeTokenRequest;
 import dev.pileus.model.repair.certificates.ClusterCertificateRequest;
 import dev.pileus.model.resources.edits.ConfigChange;
@@ -60,6 +61,7 @@ public final class RequestKinds {
                     TagRequest.class,
                     MemberRequest.class,
                     GroupRequest.class,
+                    ReleaseWorkRequest.class,
                     RevokeTokenRequest.class,
                     ExportRequest.class,
                     BackupRequest.class,

@@ -86,7 +86,7 @@ final class ApiClusterAccess implements ClusterAccess {
         api = connection.api();
         cephServices = connection.cephServices();
         // The run reports its own failures, so this runner reports none.
-        runner = new PlanRunner(api, connection::mark);
+        runner = new PlanRunner(api, connection::mark).forRollingRun();
         events = connection.workEvents();
         store = RunStore.of(directory, connection);
         hosts = new SavedHosts(connection, directory);

@@ -42,7 +42,8 @@ class RecordedFaultsTest {
                         CheckCode.BACKUPS,
                         CheckCode.LEFT_PAUSED,
                         CheckCode.APART,
-                        CheckCode.UNFINISHED_MOVE);
+                        CheckCode.UNFINISHED_MOVE,
+                        CheckCode.OPEN_WORK);
     }
 
     @Test

@@ -48,7 +48,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class JoinRunnerTest {
     private static final ConnectionMark READ_ONLY = new ConnectionMark(Purpose.UNKNOWN, true);
     private static final ConnectionMark PRODUCTION = new ConnectionMark(Purpose.PRODUCTION, false);
-    private static final Consent SEEN = new Consent(true, List.of(), Optional.empty(), false);
+    private static final Consent SEEN = new Consent(true, List.of(), Optional.empty(), false, "");
     private static final ClusterImage IMAGE = incus().image();
     private static final JoinPlacement PLACEMENT =
             new JoinPlacement(

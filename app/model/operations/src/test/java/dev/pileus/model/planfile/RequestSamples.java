@@ -7,6 +7,10 @@ import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.Sources;
 import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.work.ConsoleProcess;
+import dev.pileus.model.cluster.work.WorkClaim;
+import dev.pileus.model.cluster.work.WorkRecord;
+import dev.pileus.model.cluster.work.WorkRecords;
 import dev.pileus.model.connections.ConnectionBook;
 import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.move.MoveMark;
@@ -15,6 +19,7 @@ import dev.pileus.model.instances.forms.TagRequest;
 import dev.pileus.model.instances.mover.FinishMoveRequest;
 import dev.pileus.model.join.JoinScene;
 import dev.pileus.model.join.MembershipRequest;
+import dev.pileus.model.members.ReleaseWorkRequest;
 import dev.pileus.model.repair.certificates.ClusterCertificateRequest;
 import dev.pileus.model.settings.certificates.CertificateChange;
 import dev.pileus.model.settings.certificates.CertificateReplacement;
@@ -112,6 +117,7 @@ final class RequestSamples {
         all.addAll(joins(folder));
         all.add(balance());
         all.add(finishMove());
+        all.add(release());
         all.add(apart());
         all.add(tags());
         all.addAll(DataSamples.transfers(folder));
@@ -185,6 +191,26 @@ final class RequestSamples {
                                 .add(Guest.stopped("left").with(MoveMark.KEY, mark.text())));
         return new Sample(
                 "finish-move", new FinishMoveRequest(key), PlanFacts.of(image, ""), Set.of(), true);
+    }
+
+    private static Sample release() {
+        var work =
+                new WorkRecord(
+                        "0000000a",
+                        WorkClaim.of(WorkClaim.Kind.EVACUATION, "m9"),
+                        new ConsoleProcess("admin@desk", 1),
+                        "",
+                        Instant.EPOCH,
+                        Instant.EPOCH);
+        var image =
+                SamplePlans.image(SamplePlans.scene())
+                        .withObservation(new WorkRecords(List.of(work)));
+        return new Sample(
+                "release",
+                new ReleaseWorkRequest(work.id()),
+                PlanFacts.of(image, ""),
+                Set.of(),
+                true);
     }
 
     private static Sample balance() {

@@ -9,6 +9,7 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.work.WorkClaim;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.forecast.maintenance.ReplicaStops;
 import dev.pileus.model.forecast.move.PlannedMove;
@@ -148,6 +149,20 @@ public record InstanceMove(
             String target,
             StockCommands commands) {
         return withoutCautions(image, instances, target, commands).cautioned(image);
+    }
+
+    /// A rescue claims nothing, so that no other work delays the end of an outage.
+    @Override
+    public Optional<WorkClaim> claim() {
+        var planned = moves.stream().flatMap(move -> move.planned().stream()).toList();
+        var keys = planned.stream().flatMap(move -> move.instances().stream()).toList();
+        var services = planned.stream().flatMap(move -> move.services().stream()).toList();
+        var members = planned.stream().flatMap(move -> Stream.of(move.from(), move.to())).toList();
+        return Optional.of(
+                        WorkClaim.of(WorkClaim.Kind.MOVE)
+                                .withPeers(members)
+                                .withInstances(keys, services))
+                .filter(_ -> !planned.isEmpty());
     }
 
     private InstanceMove cautioned(ClusterImage image) {

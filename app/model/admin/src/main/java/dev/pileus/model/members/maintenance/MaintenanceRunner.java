@@ -15,7 +15,6 @@ import dev.pileus.model.change.power.InstanceStop;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.state.OperationKind;
 import dev.pileus.model.cluster.state.ShutdownLimit;
-import dev.pileus.model.cluster.state.WaitingRestores;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
 import dev.pileus.model.forecast.maintenance.PlanStep;
@@ -47,6 +46,9 @@ public record MaintenanceRunner(
     /// How long all members may be unreachable before the wait for the operation is given up;
     /// longer than a daemon restart takes.
     static final Duration IDLE_TIMEOUT = Duration.ofMinutes(2);
+
+    /// The progress that a restore reports while it waits for a heartbeat.
+    public static final Phrase HELD_BACK = Phrase.of("plan.running.heartbeat");
 
     private static final int MOST_FAILURES = 5;
 
@@ -191,7 +193,7 @@ public record MaintenanceRunner(
                         member,
                         () -> {
                             waited.set(true);
-                            progress.tell(WaitingRestores.PROGRESS, -1);
+                            progress.tell(HELD_BACK, -1);
                             return !context.isStopped();
                         });
         if (waited.get()) {

@@ -12,6 +12,7 @@ import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.work.WorkClaim;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -89,6 +90,11 @@ public record RecordedBackupPlan(
     @Override
     public List<Remark> obstacles() {
         return backup.preview().obstacles();
+    }
+
+    @Override
+    public Optional<WorkClaim> claim() {
+        return backup.preview().claim();
     }
 
     @Override

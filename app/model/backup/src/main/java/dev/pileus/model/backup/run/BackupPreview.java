@@ -5,11 +5,15 @@ import dev.pileus.model.backup.store.Capture;
 import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.PlanSheet;
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.work.WorkClaim;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// What a [BackupPlan] shows before it runs.
@@ -30,6 +34,18 @@ public record BackupPreview(
                 || !Capture.faults(capture.expected()).isEmpty()
                 || !survey.blockingProjects().isEmpty()
                 || survey.omissions().stream().anyMatch(one -> one.reason().isFault());
+    }
+
+    /// Returns the claim on the instances; empty on a standalone server, where nothing moves them.
+    public Optional<WorkClaim> claim() {
+        var keys =
+                survey.candidates().stream()
+                        .map(BackupCandidate::instance)
+                        .filter(Objects::nonNull)
+                        .map(InstanceKey::of)
+                        .toList();
+        return Optional.of(WorkClaim.of(WorkClaim.Kind.BACKUP).withInstances(keys, List.of()))
+                .filter(_ -> survey.members().size() > 1 && !keys.isEmpty());
     }
 
     public List<Remark> verdicts() {

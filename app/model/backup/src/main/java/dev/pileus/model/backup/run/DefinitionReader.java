@@ -11,6 +11,8 @@ import dev.pileus.model.backup.store.BackupDefinitions.PerMember;
 import dev.pileus.model.backup.store.BackupDefinitions.Resource;
 import dev.pileus.model.cluster.Reads;
 import dev.pileus.model.cluster.server.Capabilities;
+import dev.pileus.model.cluster.state.RunProgress;
+import dev.pileus.model.cluster.work.WorkRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +26,11 @@ import tools.jackson.databind.JsonNode;
 /// Reads the definitions of a backup's projects, and the pools and groups of the cluster.
 record DefinitionReader(ServerApi api, BackupSurvey survey, SurveyReads reads) {
 
+    /// A restored record or lock would hold work back for good.
+    private static boolean isDefinition(Profile profile) {
+        return !WorkRecord.isProfile(profile.name()) && !profile.name().equals(RunProgress.PROFILE);
+    }
+
     BackupDefinitions read() {
         var inventory = survey.inventory();
         var projects =
@@ -35,7 +42,9 @@ record DefinitionReader(ServerApi api, BackupSurvey survey, SurveyReads reads) {
         var profiles =
                 Reads.each(
                         inventory.owners("features.profiles"),
-                        owner -> list(List.of("profiles"), owner, Profile.class));
+                        owner ->
+                                list(List.of("profiles"), owner, Profile.class)
+                                        .filter(DefinitionReader::isDefinition));
         // The default project also holds the uplinks of the other projects' networks.
         var networkOwners = withDefault(inventory.owners("features.networks"));
         var networks =

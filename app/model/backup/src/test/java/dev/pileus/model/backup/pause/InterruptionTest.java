@@ -13,7 +13,7 @@ import dev.pileus.model.backup.pause.InterruptionTarget.Action;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.power.PauseMark;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.connections.OwnIdentity;
+import dev.pileus.model.cluster.work.ConsoleProcess;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
 import java.io.IOException;
@@ -167,7 +167,7 @@ class InterruptionTest {
     @Test
     void recoversWhatDeadRunsHaveLeftAndOnlyClearsVoidMarks() {
         var past = NOW.minusSeconds(1);
-        mark("web", FROZEN, false, OwnIdentity.userAtHost(), NOW.plusSeconds(1));
+        mark("web", FROZEN, false, ConsoleProcess.current().owner(), NOW.plusSeconds(1));
         mark("db", STOPPED, true, "admin@elsewhere", past);
         mark("resumed", RUNNING, true, "admin@elsewhere", past);
         mark("restarted", STOPPED, true, "admin@elsewhere", past);

@@ -9,7 +9,7 @@ import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.connections.OwnIdentity;
+import dev.pileus.model.cluster.work.ConsoleProcess;
 import dev.pileus.model.forecast.move.MoveMark;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
@@ -77,7 +77,7 @@ public record PauseMark(
                 InstanceKey.of(instance),
                 stop,
                 instance.lastUsedAt(),
-                OwnIdentity.userAtHost(),
+                ConsoleProcess.current().owner(),
                 ProcessHandle.current().pid(),
                 now,
                 now.plus(longest));
@@ -99,9 +99,7 @@ public record PauseMark(
 
     /// Returns whether this process has set the mark, and not for a backup.
     boolean isOfOwnWork() {
-        return !isOfBackup()
-                && owner.equals(OwnIdentity.userAtHost())
-                && pid == ProcessHandle.current().pid();
+        return !isOfBackup() && new ConsoleProcess(owner, pid).equals(ConsoleProcess.current());
     }
 
     private boolean names(Instance found) {
@@ -145,8 +143,7 @@ public record PauseMark(
 
     /// Returns whether the run is past its deadline, or was on this computer and has ended.
     public boolean isAbandoned(Instant now) {
-        return now.isAfter(until)
-                || (owner.equals(OwnIdentity.userAtHost()) && ProcessHandle.of(pid).isEmpty());
+        return now.isAfter(until) || new ConsoleProcess(owner, pid).hasEnded();
     }
 
     /// Returns whether a console is moving an instance to another member.

@@ -1,6 +1,7 @@
 package dev.pileus.model.cluster.live;
 
 import dev.pileus.api.Cluster;
+import dev.pileus.api.Profile;
 import dev.pileus.api.Server;
 import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.cluster.ClusterImageDraft;
@@ -8,6 +9,8 @@ import dev.pileus.model.cluster.Trouble.TroubleException;
 import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.cluster.state.ClusterKeys;
+import dev.pileus.model.cluster.work.WorkRecord;
+import dev.pileus.model.cluster.work.WorkRecords;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
@@ -46,9 +49,15 @@ final class PartReads {
                 yield define(
                         source.images(), (before, images) -> before.withImages(images, holders));
             }
-            case PROFILES -> define(source.profiles(), ClusterDefinitions::withProfiles);
+            case PROFILES -> profiles(source.profiles());
             case PROJECTS -> define(source.projects(), ClusterDefinitions::withProjects);
         };
+    }
+
+    private static Consumer<ClusterImageDraft> profiles(List<Profile> listed) {
+        var ordinary = listed.stream().filter(profile -> WorkRecord.of(profile).isEmpty()).toList();
+        return define(ordinary, ClusterDefinitions::withProfiles)
+                .andThen(draft -> draft.observe(WorkRecords.among(listed)));
     }
 
     private static <T> Consumer<ClusterImageDraft> set(

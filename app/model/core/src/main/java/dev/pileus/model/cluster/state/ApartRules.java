@@ -6,6 +6,7 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -82,6 +83,20 @@ public final class ApartRules {
     /// Returns the rules of an instance, which need not exist yet: that of its key, and its LXD
     /// placement group if that is known to spread.
     public List<Rule> rules(Instance instance) {
+        return rules(image, instance);
+    }
+
+    /// Returns the titles of the rules of those instances that run.
+    public static List<String> services(ClusterImage image, Collection<InstanceKey> instances) {
+        return instances.stream()
+                .flatMap(key -> image.instance(key).filter(Instance::isUp).stream())
+                .flatMap(instance -> rules(image, instance).stream())
+                .map(Rule::title)
+                .distinct()
+                .toList();
+    }
+
+    private static List<Rule> rules(ClusterImage image, Instance instance) {
         var rules = new ArrayList<Rule>();
         if (!instance.setting(KEY).isEmpty()) {
             rules.add(new Rule(instance.project(), instance.setting(KEY), false));

@@ -2,14 +2,17 @@ package dev.pileus.model.cluster.state;
 
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.work.WorkClaim;
+import dev.pileus.model.cluster.work.WorkRecord;
+import dev.pileus.model.cluster.work.WorkRecords;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.Optional;
 
-/// What consoles are doing to a cluster: a rolling maintenance, and the members that a database
-/// repair has left out. Both are read from marks in the cluster, so all consoles and commands
-/// agree. Creating the value costs one look-up of a profile.
+/// What consoles are doing to a cluster: their recorded jobs, a rolling maintenance, and the
+/// members that a database repair has left out. All are read from marks in the cluster, so all
+/// consoles and commands agree. Creating the value costs one look-up of a profile.
 public final class OwnWork {
     /// The member setting that marks a member as left out; its value names the survivor. It
     /// disappears with the member, so a new member of the same name is not affected.
@@ -101,6 +104,34 @@ public final class OwnWork {
         return run.filter(one -> one.stage().concernsAll() || one.members().contains(member))
                 .filter(one ->
                         !one.paused() || one.stage().stopsHost() || one.stage().concernsAll())
-                .map(one -> one.refusal(image.takenAt()));
+                .map(one -> one.refusal(image.takenAt()))
+                .or(() ->
+                        jobOn(member)
+                                .filter(job -> !job.isOfThisProcess())
+                                .map(job -> job.refusal(image.takenAt())));
+    }
+
+    /// Returns why a job must not begin now.
+    public Optional<Remark> refusal(WorkClaim claim) {
+        var now = image.takenAt();
+        return run.filter(one -> one.refuses(claim, now))
+                .map(one -> one.refusal(now))
+                .or(() ->
+                        WorkRecords.in(image).stream()
+                                .filter(job -> job.claim().conflictsWith(claim))
+                                .findFirst()
+                                .map(job -> job.refusal(now)));
+    }
+
+    /// Returns the job that is changing the state of a member, such as its evacuation.
+    public Optional<WorkRecord> jobOn(String member) {
+        return WorkRecords.in(image).stream()
+                .filter(job -> job.claim().members().contains(member))
+                .findFirst();
+    }
+
+    /// Returns whether a member should get no instances, since other work is about to take it away.
+    public boolean reserves(String member) {
+        return turnOf(member).isPresent() || jobOn(member).isPresent();
     }
 }

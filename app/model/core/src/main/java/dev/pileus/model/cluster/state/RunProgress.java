@@ -3,6 +3,7 @@ package dev.pileus.model.cluster.state;
 import dev.pileus.api.Profile;
 import dev.pileus.api.Project;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.work.WorkClaim;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -74,6 +75,14 @@ public record RunProgress(
         return image.definitions().profile(Project.DEFAULT, PROFILE);
     }
 
+    /// Finds the run among the profiles of the default project.
+    public static Optional<RunProgress> among(List<Profile> profiles) {
+        return profiles.stream()
+                .filter(profile -> profile.name().equals(PROFILE))
+                .findFirst()
+                .map(RunProgress::of);
+    }
+
     static RunProgress of(Profile lock) {
         var holder = lock.config().getOrDefault(HOLDER, "?");
         UnaryOperator<String> value = key -> lock.config().getOrDefault(KEY + key, "");
@@ -126,6 +135,13 @@ public record RunProgress(
 
     boolean isAdvancing(Instant now) {
         return !paused && !now.isAfter(until);
+    }
+
+    /// Returns whether a job must wait for the run, whose gates have counted on all members. A
+    /// paused run lets its cause be mended.
+    public boolean refuses(WorkClaim claim, Instant now) {
+        return isAdvancing(now)
+                && (claim.kind().disturbsRun() || members.stream().anyMatch(claim::involves));
     }
 
     /// Returns the members in turn and the stage, such as "node2 rebooting, 1 of 3".

@@ -4,6 +4,7 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.state.ShutdownLimit;
 import dev.pileus.model.cluster.state.StoredBackups;
+import dev.pileus.model.cluster.work.WorkClaim;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Quorum.MemberCount;
 import dev.pileus.model.forecast.Quorum.QuorumForecast;
@@ -37,7 +38,8 @@ public record EvacuationForecast(
         List<StartRisk> risks,
         List<PlannedMove> moves,
         List<ShutdownLimit> stops,
-        List<StartRisk> sharing)
+        List<StartRisk> sharing,
+        WorkClaim claim)
         implements MaintenanceForecast {
     public EvacuationForecast {
         instances = List.copyOf(instances);

@@ -6,6 +6,7 @@ import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.state.ApartRules;
 import dev.pileus.model.cluster.state.Origins;
 import dev.pileus.model.cluster.state.ShutdownLimit;
+import dev.pileus.model.cluster.work.WorkClaim;
 import dev.pileus.model.forecast.Destination;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Quorum.MemberCount;
@@ -82,7 +83,17 @@ record EvacuationForecaster(
                 risks,
                 moves,
                 stops(forecasts),
-                replicas.map(sharing -> sharing.risks(forecasts)).orElse(List.of()));
+                replicas.map(sharing -> sharing.risks(forecasts)).orElse(List.of()),
+                claim(forecasts));
+    }
+
+    private WorkClaim claim(List<InstanceForecast> forecasts) {
+        var keys = forecasts.stream().map(InstanceForecast::key).toList();
+        var targets =
+                forecasts.stream().flatMap(forecast -> forecast.destination().targets().stream());
+        return WorkClaim.of(WorkClaim.Kind.EVACUATION, member)
+                .withPeers(targets.toList())
+                .withInstances(keys, ApartRules.services(image, keys));
     }
 
     /// Returns the limits of the instances that the console shuts down in place. It leaves to the

@@ -1,6 +1,7 @@
 package dev.pileus.model.forecast.maintenance;
 
 import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.work.WorkRecord;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.move.MoveMark;
 import java.util.List;
@@ -19,6 +20,9 @@ public sealed interface Ground {
 
     /// A console is moving an instance from or to the member, in many operations of the server.
     record Moving(MoveMark mark) implements Ground {}
+
+    /// A console has recorded a job that changes the member, or moves instances to or from it.
+    record Claimed(WorkRecord work) implements Ground {}
 
     /// The member has running instances, and obstacles prevent its evacuation.
     record CannotBeEvacuated(List<Obstacle> obstacles) implements Ground {

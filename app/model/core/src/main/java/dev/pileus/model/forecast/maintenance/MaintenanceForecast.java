@@ -3,6 +3,7 @@ package dev.pileus.model.forecast.maintenance;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.state.ShutdownLimit;
+import dev.pileus.model.cluster.work.WorkClaim;
 import dev.pileus.model.forecast.move.PlannedMove;
 import dev.pileus.model.forecast.start.StartRisk;
 import java.util.List;
@@ -30,6 +31,9 @@ public sealed interface MaintenanceForecast permits EvacuationForecast, RestoreF
     /// Returns what the console moves itself, in order: before the server's evacuation, or after
     /// its restore.
     List<PlannedMove> moves();
+
+    /// Returns what other jobs must leave alone meanwhile.
+    WorkClaim claim();
 
     /// Returns the limits of the instances that the console shuts down and leaves in place.
     default List<ShutdownLimit> stops() {

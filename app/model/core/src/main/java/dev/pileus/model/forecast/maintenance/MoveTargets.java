@@ -6,6 +6,7 @@ import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.state.ApartRules;
 import dev.pileus.model.cluster.state.ApartRules.Cost;
+import dev.pileus.model.cluster.state.OwnWork;
 import dev.pileus.model.cluster.ties.VolumeGroup;
 import dev.pileus.model.forecast.ServerRules;
 import dev.pileus.model.forecast.placement.PlacementForecast;
@@ -34,15 +35,18 @@ final class MoveTargets {
         this.apart = apart;
         placement = new PlacementForecast(image, member, rules);
         groups = new PlacementGroupFilter(image);
+        var work = OwnWork.of(image);
         answering =
                 image.members().stream()
                         .filter(other -> !other.isSilent() && !other.reachability().hasFailed())
                         .map(MemberImage::name)
+                        .filter(name -> !work.reserves(name))
                         .collect(Collectors.toSet());
         image.instances().forEach(instance -> loads.merge(instance.location(), 1, Integer::sum));
     }
 
-    /// Returns the members that the server would consider and that answer, in its order.
+    /// Returns the members that the server would consider, in its order, without those that do not
+    /// answer or that other work is taking away.
     List<String> eligible(Instance instance) {
         return placement.eligibility(instance).names().stream()
                 .filter(answering::contains)

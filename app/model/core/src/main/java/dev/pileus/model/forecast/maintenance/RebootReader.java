@@ -7,7 +7,7 @@ import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.cluster.state.MemberOperations;
 import dev.pileus.model.cluster.state.OwnWork;
-import dev.pileus.model.cluster.state.WaitingRestores;
+import dev.pileus.model.cluster.work.WorkRecords;
 import dev.pileus.model.forecast.Destination;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.EvacuationMode;
@@ -58,7 +58,7 @@ final class RebootReader {
                         ? Aspect.of(Answer.NO, new Ground.MemberOffline())
                         : unknown(unlisted);
         var unread = new ArrayList<>(ServiceDoubts.unread(image));
-        // The profiles hold the lock of a rolling maintenance.
+        // The profiles hold the records of other consoles' work.
         Doubt.about(image, Part.PROFILES).ifPresent(unread::add);
         var instances = member.map(reader::instances).orElse(absent);
         return new MemberVerdict(
@@ -122,7 +122,7 @@ final class RebootReader {
     }
 
     private Aspect instances(MemberImage member) {
-        boolean underway = Underway.on(image, member) || WaitingRestores.includes(image, name);
+        boolean underway = Underway.on(image, member);
         var doubts =
                 Stream.of(
                                 Doubt.about(member).stream(),
@@ -141,6 +141,9 @@ final class RebootReader {
             return Aspect.of(Answer.WAIT, new Ground.Underway());
         }
         var grounds = new ArrayList<Ground>();
+        WorkRecords.in(image).stream()
+                .filter(work -> work.claim().involves(name))
+                .forEach(work -> grounds.add(new Ground.Claimed(work)));
         MoveMark.all(image.instancesOn(name)).stream()
                 .filter(mark -> !mark.isAbandoned(image.takenAt()))
                 .forEach(mark -> grounds.add(new Ground.Moving(mark)));

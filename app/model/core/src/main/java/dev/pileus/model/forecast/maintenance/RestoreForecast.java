@@ -2,6 +2,7 @@ package dev.pileus.model.forecast.maintenance;
 
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.work.WorkClaim;
 import dev.pileus.model.forecast.Quorum.MemberCount;
 import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.ServerRules;
@@ -25,7 +26,8 @@ public record RestoreForecast(
         List<PlanStep> steps,
         List<Obstacle> obstacles,
         List<StartRisk> risks,
-        List<PlannedMove> moves)
+        List<PlannedMove> moves,
+        WorkClaim claim)
         implements MaintenanceForecast {
     public RestoreForecast {
         returning = List.copyOf(returning);

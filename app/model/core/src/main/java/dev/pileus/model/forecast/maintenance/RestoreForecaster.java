@@ -5,8 +5,10 @@ import dev.pileus.api.StatusCode;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.state.ApartRules;
 import dev.pileus.model.cluster.state.Origins;
 import dev.pileus.model.cluster.ties.VolumeGroup;
+import dev.pileus.model.cluster.work.WorkClaim;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Quorum.MemberCount;
@@ -75,7 +77,15 @@ record RestoreForecaster(
                 byServer ? List.of(step(moves)) : List.of(),
                 new Obstacles(image, member, rules).toRestore(mode, others, moves),
                 risks,
-                moves);
+                moves,
+                claim(returning));
+    }
+
+    private WorkClaim claim(List<ReturnForecast> returning) {
+        var keys = returning.stream().map(ReturnForecast::key).toList();
+        return WorkClaim.of(WorkClaim.Kind.RESTORE, member)
+                .withPeers(returning.stream().map(ReturnForecast::from).toList())
+                .withInstances(keys, ApartRules.services(image, keys));
     }
 
     private List<PlannedMove> moves(List<Instance> away) {

@@ -6,7 +6,7 @@ import dev.pileus.api.Operation;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.ties.AttachedVolume;
-import dev.pileus.model.connections.OwnIdentity;
+import dev.pileus.model.cluster.work.ConsoleProcess;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -86,7 +86,7 @@ public record MoveMark(
                 instance.lastUsedAt(),
                 part.keys(),
                 Map.of(),
-                OwnIdentity.userAtHost(),
+                ConsoleProcess.current().owner(),
                 ProcessHandle.current().pid(),
                 now,
                 now.plus(LIMIT));
@@ -233,10 +233,10 @@ public record MoveMark(
         if (!now.isBefore(until)) {
             return true;
         }
-        return owner.equals(OwnIdentity.userAtHost())
-                && (pid == ProcessHandle.current().pid()
-                        ? !RUNNING.contains(id)
-                        : ProcessHandle.of(pid).isEmpty());
+        var console = new ConsoleProcess(owner, pid);
+        return console.equals(ConsoleProcess.current())
+                ? !RUNNING.contains(id)
+                : console.hasEnded();
     }
 
     /// Returns this mark for an instance that is about to be stopped.

@@ -6,6 +6,7 @@ import dev.pileus.api.StoragePool;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.server.Capabilities;
+import dev.pileus.model.cluster.state.ApartRules;
 import dev.pileus.model.cluster.state.Origins;
 import dev.pileus.model.cluster.state.ShutdownLimit;
 import dev.pileus.model.cluster.ties.AttachedVolume;
@@ -87,7 +88,8 @@ public final class MoveRules {
         }
         var volumes = group.volumes().stream().map(volume -> plan(volume, group)).toList();
         var from = group.instances().getFirst().location();
-        return new PlannedMove(from, target, parts, volumes, List.of(), false);
+        return new PlannedMove(
+                from, target, parts, volumes, ApartRules.services(image, group.keys()), false);
     }
 
     private MoveMethod method(Instance instance, Why why) {

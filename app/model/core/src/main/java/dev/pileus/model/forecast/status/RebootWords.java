@@ -78,6 +78,8 @@ public final class RebootWords {
                     Phrase.of("inspector.reboot.operation", description);
             case Ground.Moving(var mark) ->
                     Phrase.of("move.reboot", mark.instance().title(), mark.from(), mark.to());
+            case Ground.Claimed(var work) ->
+                    Phrase.of("work.reboot", work.title(), work.attribution());
             case Ground.Underway() -> Phrase.of("inspector.reboot.underway");
 
             case Ground.CannotBeEvacuated(var _) -> Phrase.of("inspector.reboot.stuck");

@@ -15,8 +15,10 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.cluster.live.FreshImage;
+import dev.pileus.model.cluster.state.ApartRules;
 import dev.pileus.model.cluster.state.ShutdownLimit;
 import dev.pileus.model.cluster.state.ShutdownLimit.Stopping;
+import dev.pileus.model.cluster.work.WorkClaim;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.status.DoubtTexts;
 import dev.pileus.model.instances.move.MoveRows;
@@ -38,7 +40,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// The moves of a [BalanceRequest] that are left to do. The first failure ends the run.
-record BalancePlan(List<CheckedMove> moves, List<Remark> obstacles, List<Remark> cautions)
+record BalancePlan(
+        List<CheckedMove> moves,
+        List<Remark> obstacles,
+        List<Remark> cautions,
+        Optional<WorkClaim> claim)
         implements StepPlan {
     private static final Duration MEMBER_TIMEOUT = Duration.ofSeconds(15);
 
@@ -72,7 +78,19 @@ record BalancePlan(List<CheckedMove> moves, List<Remark> obstacles, List<Remark>
                 earlier.add(move);
             }
         }
-        return new BalancePlan(List.copyOf(moves), List.copyOf(obstacles), List.copyOf(cautions));
+        return new BalancePlan(
+                List.copyOf(moves),
+                List.copyOf(obstacles),
+                List.copyOf(cautions),
+                Optional.of(claim(earlier, image)).filter(_ -> !earlier.isEmpty()));
+    }
+
+    private static WorkClaim claim(List<Move> moves, ClusterImage image) {
+        var keys = moves.stream().map(Move::instance).toList();
+        return WorkClaim.of(WorkClaim.Kind.MOVE)
+                .withPeers(
+                        moves.stream().flatMap(move -> Stream.of(move.from(), move.to())).toList())
+                .withInstances(keys, ApartRules.services(image, keys));
     }
 
     private static List<Remark> unread(ClusterImage image) {

@@ -42,6 +42,7 @@ final class CheckRegistry {
             case BACKUPS -> new BackupsCheck();
             case LEFT_PAUSED -> new LeftPausedCheck();
             case UNFINISHED_MOVE -> new UnfinishedMoveCheck();
+            case OPEN_WORK -> new OpenWorkCheck();
             case APART -> new ApartCheck();
         };
     }

@@ -12,6 +12,7 @@ import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Reads;
 import dev.pileus.model.cluster.state.OwnWork;
 import dev.pileus.model.cluster.ties.RootDisks;
+import dev.pileus.model.cluster.work.WorkRecord;
 import dev.pileus.model.definitions.PoolVolumes;
 import dev.pileus.model.join.server.OwnKeys;
 import java.util.ArrayList;
@@ -46,6 +47,7 @@ public final class RecordReader {
             ServerApi cluster, ClusterImage image, ClusterMember member) {
         var config = new HashMap<>(member.config());
         config.remove(OwnWork.LEFT_OUT);
+        config.remove(WorkRecord.KEY);
         var roles = member.roles().stream().filter(role -> !isDatabaseRole(role)).toList();
         var placement =
                 new MemberUpdate(

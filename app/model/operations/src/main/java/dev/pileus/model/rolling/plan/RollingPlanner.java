@@ -5,6 +5,7 @@ import dev.pileus.model.change.Right;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.IdentityView;
+import dev.pileus.model.cluster.work.WorkRecords;
 import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.health.survey.CephSurvey;
 import dev.pileus.model.hosts.services.HostServices;
@@ -97,6 +98,9 @@ public final class RollingPlanner {
                 .forEach(gate -> obstacles.add(gate.text()));
         var all = new ArrayList<Remark>();
         RunMarker.in(image).ifPresent(marker -> all.add(marker.remark()));
+        WorkRecords.in(image).stream()
+                .filter(work -> work.claim().kind().disturbsRun())
+                .forEach(work -> all.add(work.refusal(image.takenAt())));
         obstacles.forEach(obstacle -> all.add(new Remark(Tone.DANGER, obstacle)));
         all.addAll(RequestCheck.obstacles(request, members));
         return new RollingPlan(
