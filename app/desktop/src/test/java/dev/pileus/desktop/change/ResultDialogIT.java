@@ -3,9 +3,12 @@ package dev.pileus.desktop.change;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Product;
+import dev.pileus.desktop.CutTexts;
 import dev.pileus.desktop.Desktop;
 import dev.pileus.desktop.SampleCluster;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.theme.Theme;
+import dev.pileus.model.change.ForcedStops;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlannedChange;
@@ -20,6 +23,8 @@ import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.instances.PowerChange;
+import dev.pileus.model.instances.move.ForcedRetry;
+import dev.pileus.model.instances.move.InstanceMove;
 import dev.pileus.model.members.MaintenancePlan;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
@@ -34,6 +39,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// What the dialog shows of a plan's results after the run.
@@ -85,6 +91,45 @@ class ResultDialogIT {
         assertThat(window.logs).containsExactly(new Entity.Instance(key.project(), key.name()));
         window.click("#effect-remedy");
         assertThat(window.asked()).singleElement().isInstanceOf(PowerChange.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ENGLISH, LIGHT", "JAPANESE, DARK"})
+    void leadsFromAnIgnoredShutdownToAPlanThatStatesTheForce(Language language, Theme theme) {
+        var messages = new Messages(language, Desktop.CLOCK);
+        var commands = new StockCommands(Product.INCUS, "");
+        var key =
+                InstanceKey.of(
+                        image.instancesOn("node1").stream()
+                                .filter(instance -> instance.isUp() && !instance.isVirtualMachine())
+                                .findFirst()
+                                .orElseThrow());
+        var move = InstanceMove.of(image, List.of(key), "node2", commands);
+        var stops = new ForcedStops();
+        stops.ignoredShutdown(key);
+        var offer =
+                ForcedRetry.offer(
+                        stops, now -> InstanceMove.of(now, List.of(key), "node2", commands));
+        var slow =
+                new Remark(
+                        Tone.DANGER,
+                        Phrase.of("members.move.failed", key.title()),
+                        Phrase.of("pause.slow", key.title(), 120));
+        var execution = new PlanRun(move, Set.of());
+        window.folded().open(move, Optional.of(execution), language, theme);
+
+        Desktop.act(() -> execution.end(new Outcome(false, List.of(slow), Map.of(), offer)));
+        Desktop.settle();
+        window.photograph("move-ignored-shutdown-" + language.code());
+        window.click("#plan-follow-up");
+
+        try (var review = new PlanWindow(image).open(window.asked().getFirst(), language, theme)) {
+            review.photograph("move-by-force-" + language.code());
+            assertThat(review.says(messages.text("pause.force.effect.may", key.title()))).isTrue();
+            assertThat(review.says(messages.text("plan.commands.nearest"))).isTrue();
+            assertThat(review.says("incus stop " + key.name() + " --force")).isTrue();
+            assertThat(FxThread.ask(() -> CutTexts.in(review.scene().getRoot()))).isEmpty();
+        }
     }
 
     @ParameterizedTest

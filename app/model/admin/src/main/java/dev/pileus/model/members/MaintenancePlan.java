@@ -1,6 +1,8 @@
 package dev.pileus.model.members;
 
+import dev.pileus.client.ClientException;
 import dev.pileus.model.change.Effect;
+import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlanSheet.State;
@@ -9,6 +11,7 @@ import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.RefusedPlan;
 import dev.pileus.model.change.StepContext;
+import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.expected.ExpectedInstance;
 import dev.pileus.model.change.expected.ExpectedMaintenance;
 import dev.pileus.model.change.expected.InstanceResult;
@@ -214,6 +217,16 @@ public record MaintenancePlan(
 
     @Override
     public Outcome run(StepContext context, Progress progress) {
+        try {
+            ForcedRetry.prepare(context, forecast.shutdowns());
+        } catch (ClientException | FailedException failure) {
+            return Outcome.failed(
+                    List.of(
+                            new Remark(
+                                    Tone.DANGER,
+                                    Phrase.of("pause.force.failed"),
+                                    ErrorTexts.of(failure))));
+        }
         var readBack = context.readBack();
         var judged = new ConcurrentHashMap<InstanceKey, InstanceResult>();
         var took = new AtomicReference<>(Duration.ZERO);
@@ -226,7 +239,6 @@ public record MaintenancePlan(
                     .members()
                     .change(forecast.member(), old -> old.withFailureDomain(domain));
         }
-        context.forcedStops().plan(forecast.shutdowns());
         long begun = System.nanoTime();
 
         var result =

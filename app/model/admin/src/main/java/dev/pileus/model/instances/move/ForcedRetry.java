@@ -1,15 +1,22 @@
 package dev.pileus.model.instances.move;
 
+import dev.pileus.api.Instance;
 import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.ForcedStops;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.FollowUp;
+import dev.pileus.model.change.StepContext;
+import dev.pileus.model.change.power.InstanceStop;
+import dev.pileus.model.change.power.PauseMark;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.state.ShutdownLimit;
+import dev.pileus.model.forecast.move.MoveMark;
+import dev.pileus.model.instances.mover.InstanceWork;
 import dev.pileus.model.text.Phrase;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -46,6 +53,36 @@ public final class ForcedRetry {
                                         : instance)
                         .toList();
         return ReplicaReadiness.inform(PlanFacts.of(image.withInstances(instances), ""));
+    }
+
+    /// Prepares a run for the stops by force among its plan's limits. Blocks, and throws as a task
+    /// does.
+    ///
+    /// Incus refuses every change of an instance until an ignored shutdown has ended, so the failed
+    /// run could not remove its mark. Only a stop ends that shutdown: such an instance is forced
+    /// off and started first.
+    public static void prepare(StepContext context, List<ShutdownLimit> limits) {
+        context.forcedStops().plan(limits);
+        var work = new InstanceWork(context.uncancellable());
+        for (var limit : limits) {
+            if (limit.isImmediate() && isLeftShuttingDown(work.read(limit.instance()))) {
+                InstanceStop.force(work.context(), limit.instance());
+                work.start(limit.instance());
+            }
+        }
+    }
+
+    private static boolean isLeftShuttingDown(Instance instance) {
+        var now = InstantSource.system().instant();
+        boolean ofMove =
+                MoveMark.of(instance)
+                        .filter(mark ->
+                                mark.isAbandoned(now)
+                                        && mark.runs()
+                                        && mark.from().equals(instance.location()))
+                        .isPresent();
+        return instance.isUp()
+                && (ofMove || PauseMark.of(instance).filter(PauseMark::isOfOwnWork).isPresent());
     }
 
     /// Returns the harm of those limits that leave no time for a shutdown.

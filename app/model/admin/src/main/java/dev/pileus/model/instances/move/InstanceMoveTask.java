@@ -115,7 +115,7 @@ record InstanceMoveTask(List<Move> moves, List<Remark> cautions)
     public void run(StepContext context) {
         var move = moves.getFirst();
         if (move.planned().isPresent()) {
-            context.forcedStops().plan(shutdowns());
+            ForcedRetry.prepare(context, shutdowns());
             var downtimes = new Mover(context, move.planned().get()).run();
             if (!downtimes.isEmpty()) {
                 context.readBack().found(ResultFinding.holds(MoveTexts.downtimes(downtimes)));

@@ -98,7 +98,7 @@ public record PauseMark(
     }
 
     /// Returns whether this process has set the mark, and not for a backup.
-    boolean isOfOwnWork() {
+    public boolean isOfOwnWork() {
         return !isOfBackup()
                 && owner.equals(OwnIdentity.userAtHost())
                 && pid == ProcessHandle.current().pid();
