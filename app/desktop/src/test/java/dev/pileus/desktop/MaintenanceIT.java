@@ -121,8 +121,17 @@ class MaintenanceIT {
             robot.clickOn("#plan-run");
             finish(window, member, MemberStatus.ONLINE);
             Desktop.photograph(window.scene(), "restored-" + cluster.getClass().getSimpleName());
+            showsTheDowntimes(window, "downtimes-" + cluster.getClass().getSimpleName());
             assertThat(cluster.client("list", "-c", "nsL", "-f", "csv")).isEqualTo(before);
         }
+    }
+
+    private void showsTheDowntimes(LiveConsole window, String picture) {
+        robot.clickOn("Details");
+        window.awaitSaid("Downtime: ");
+        Desktop.photograph(window.scene(), picture);
+        assertThat(window.says("✓ down ")).isTrue();
+        window.click("#plan-cancel");
     }
 
     /// Incus 6.0 gives up when the placement of an instance fails, and leaves it stopped.
