@@ -77,9 +77,9 @@ final class PlanDialog implements Content, PlanDialogHost {
     }
 
     @Override
-    public void run(PlannedChange change) {
+    public void run(PlannedChange change, String reason) {
         close();
-        service.runConfirmed(job, change);
+        service.runConfirmed(job, change, reason);
     }
 
     @Override

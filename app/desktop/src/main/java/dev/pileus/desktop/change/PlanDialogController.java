@@ -1,5 +1,9 @@
 package dev.pileus.desktop.change;
 
+import dev.pileus.model.cluster.work.WorkClaim;
+import dev.pileus.model.change.Consent;
+import javafx.scene.control.TextFormatter;
+import javafx.scene.control.TextField;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
@@ -84,6 +88,9 @@ final class PlanDialogController {
     @FXML private VBox details;
     @FXML private HBox modeRow;
     @FXML private ComboBox<PlanOption> modes;
+    @FXML private HBox reasonRow;
+    @FXML private Label reasonTitle;
+    @FXML private TextField reason;
     @FXML private CheckBox acknowledgement;
     @FXML private VBox progressArea;
     @FXML private Label progressText;
@@ -139,6 +146,8 @@ final class PlanDialogController {
         modes.getItems().setAll(offered);
         modes.getSelectionModel().selectFirst();
         Widgets.show(progressArea, false);
+        reasonTitle.setLabelFor(reason);
+        reason.setTextFormatter(new TextFormatter<>(edit -> edit.getControlNewText().length() > Consent.LONGEST_REASON ? null : edit));
         run.disableProperty()
                 .bind(
                         possible.not()
@@ -241,6 +250,7 @@ final class PlanDialogController {
         subtitle.setText(sheet.subtitle());
         Widgets.show(subtitle, !sheet.subtitle().isEmpty());
         rows.show(sheet);
+        Widgets.show(reasonRow, execution.isEmpty() && change.claim().filter(WorkClaim::takesReason).isPresent());
         showBriefing(change, sheet);
         showApproval(
                 host.productionQuestion()
@@ -379,12 +389,12 @@ final class PlanDialogController {
     void run() {
         var again = execution.flatMap(_ -> modes.getValue().again());
         if (recheck().isPresent()) {
-            host.run(recheck().orElseThrow());
+            host.run(recheck().orElseThrow(), "");
         } else if (again.isPresent()) {
             host.close();
             again.get().accept(execution.orElseThrow().change(), execution.orElseThrow().done());
         } else if (shown != null) {
-            host.run(shown);
+            host.run(shown, reason.getText());
         }
     }
 

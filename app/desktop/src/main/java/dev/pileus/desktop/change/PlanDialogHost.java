@@ -16,7 +16,9 @@ import javafx.beans.property.BooleanProperty;
 /// The owner of the plan dialog, which runs the changes and keeps the dialog's state.
 interface PlanDialogHost {
     /// Runs the change that the user has read and confirmed.
-    void run(PlannedChange change);
+    ///
+    /// @param reason for other consoles to show; may be empty
+    void run(PlannedChange change, String reason);
 
     /// Returns the statement to confirm for a production cluster; empty for other clusters.
     default Optional<Phrase> productionQuestion() {

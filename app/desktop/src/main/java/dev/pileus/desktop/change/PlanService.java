@@ -262,8 +262,8 @@ public final class PlanService {
                 : Consent.to(shown);
     }
 
-    void runConfirmed(PlanJob job, PlannedChange shown) {
-        start(job, shown, confirmed(shown), Set.of());
+    void runConfirmed(PlanJob job, PlannedChange shown, String reason) {
+        start(job, shown, confirmed(shown).because(reason), Set.of());
     }
 
     /// Runs a plan in the background, shows it in the activity pane, and reports its outcome.

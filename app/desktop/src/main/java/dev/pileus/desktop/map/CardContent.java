@@ -61,11 +61,17 @@ record CardContent(
     /// @param name the status, with the reachability where the status does not tell it
     /// @param current whether the status and the roles come from a current, undisputed member list
     /// @param diagnosed whether the name and the message are those of a diagnosis
+    /// @param work who works on the member or has evacuated it, since when, and why
     record Presence(
-            Tone tone, Phrase name, Reachability reachability, boolean current, boolean diagnosed) {
+            Tone tone, Phrase name, Reachability reachability, boolean current, boolean diagnosed, Optional<Phrase> work) {
         static Presence of(MemberImage member, MemberStanding standing, boolean current) {
             return new Presence(
-                    standing.tone(), standing.name(), member.reachability(), current, false);
+                    standing.tone(), standing.name(), member.reachability(), current, false, Optional.empty());
+        }
+
+        static Presence of(MemberImage member, OwnWork work, boolean current) {
+            var standing = MemberStanding.of(member, work);
+            return new Presence(standing.tone(), standing.name(), member.reachability(), current, false, work.attribution(member));
         }
     }
 
@@ -103,8 +109,7 @@ record CardContent(
                         remark.tone(),
                         remark.headline(),
                         plain.presence.reachability(),
-                        false,
-                        true),
+false, true, Optional.empty()),
                 plain.badges,
                 plain.home,
                 plain.groups,
@@ -192,8 +197,7 @@ record CardContent(
                                                 tight,
                                                 Presence.of(
                                                         member,
-                                                        MemberStanding.of(member, work),
-                                                        current)),
+                                                        work, current)),
                                 (first, second) -> first,
                                 LinkedHashMap::new));
     }

@@ -163,9 +163,18 @@ final class CardTexts {
         return messages.text(card.answers() ? answers : "map.unchecked", condition(card));
     }
 
+    /// Returns who works on a member or has evacuated it; may be empty.
+    String work(CardContent card) {
+        return card.presence().work().map(messages::text).orElse("");
+    }
+
     /// Returns the server's status message, localized if it is a known one. Omits it where it
-    /// contradicts the member's reachability.
+    /// contradicts the member's reachability. The work of a console takes its place, unless the member
+    /// is missing.
     String message(CardContent card) {
+        if (card.presence().work().isPresent() && !card.isMissing()) {
+            return work(card);
+        }
         return card.condition() == MemberStatus.ONLINE && !card.answers()
                 ? ""
                 : messages.text(States.remark(card.message()));

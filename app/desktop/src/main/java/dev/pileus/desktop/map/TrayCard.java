@@ -26,6 +26,7 @@ final class TrayCard extends HBox {
     private static final PseudoClass SELECTED = PseudoClass.getPseudoClass("selected");
     private static final PseudoClass SILENT = PseudoClass.getPseudoClass("silent");
     private static final double WIDTH = 262;
+    private static final double WORK_WIDTH = 220;
     private static final double PADDING = 24;
 
     private final CardTexts texts;
@@ -33,6 +34,7 @@ final class TrayCard extends HBox {
     private final Label name = Widgets.label("", "member-name");
     private final Label home = Widgets.label("", "chip");
     private final Label state = Widgets.label("", "tray-state");
+    private final Label work = Widgets.label("", "member-message");
     private final Label needed;
     private final ChipRow badges = new ChipRow();
     private final InstanceDots dots;
@@ -74,7 +76,13 @@ final class TrayCard extends HBox {
                 .addAll(heading, Widgets.row(8, state, Widgets.gap(), needed), dotsRow, progress);
         lines.setAlignment(Pos.CENTER_LEFT);
         lines.setMinWidth(WIDTH - PADDING);
-        getChildren().addAll(lines, passing);
+        work.getStyleClass().add("excerpt");
+        work.setWrapText(true);
+        work.setMaxWidth(WORK_WIDTH);
+        work.setMaxHeight(Double.MAX_VALUE);
+        work.setMinHeight(0);
+        work.setPrefHeight(0);
+        getChildren().addAll(lines, work, passing);
     }
 
     /// Fills the card with the data of a member in maintenance.
@@ -97,6 +105,7 @@ final class TrayCard extends HBox {
                 busy.filter(_ -> !away)
                         .map(TrayProgress::text)
                         .orElseGet(() -> texts.inMaintenance(shown, restarted)));
+        showWork(texts.work(shown));
         boolean back = restarted && shown.answers() && busy.isEmpty();
         ToneStyle.paint(state, back ? Tone.OK : shown.presence().tone());
         Widgets.show(needed, shown.needed());
@@ -113,6 +122,14 @@ final class TrayCard extends HBox {
         Widgets.show(dotsRow, !moving && !low && !shown.dots().isEmpty());
         (moving ? passing : dots).show(shown.dots(), true);
         setAccessibleText(texts.accessible(shown));
+    }
+
+    private void showWork(String text) {
+        if (!text.equals(work.getText())) {
+            work.setText(text);
+            work.setTooltip(Widgets.tooltip(text));
+        }
+        Widgets.show(work, !text.isEmpty());
     }
 
     Optional<CardContent> content() {

@@ -1,5 +1,7 @@
 package dev.pileus.desktop.rolling;
 
+import dev.pileus.model.rolling.state.RunMarker;
+import dev.pileus.model.cluster.state.OwnWork;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.change.RemarkBox;
 import dev.pileus.desktop.rolling.RollingNodes.Slot;
@@ -75,6 +77,7 @@ final class RollingPage {
         lifetime.atEnd(clock::stop);
         lifetime.follow(session.run, _ -> show());
         lifetime.follow(session.marker, _ -> show());
+        lifetime.follow(context.image().map(_ -> progress()), _ -> show());
         lifetime.follow(session.problems, _ -> show());
         lifetime.follow(session.loaded, _ -> show());
         lifetime.follow(session.busy, _ -> show());
@@ -200,12 +203,19 @@ final class RollingPage {
         return bar;
     }
 
-    /// Shows refused requests, the run marker that another console has left in the cluster, and why
+    private Optional<Remark> progress() {
+        var image = context.image().getValue();
+        return OwnWork.of(image).run().map(run -> run.account(image.takenAt()));
+    }
+
+    /// Shows refused requests, the run of another console, and why
     /// no run can start.
     private void showRemarks(Optional<RunState> run) {
         var all = new ArrayList<>(session.problems.get());
         var marker = session.foreignMarker();
-        marker.ifPresent(other -> all.add(other.remark()));
+        marker.flatMap(_ -> progress()).ifPresent(all::add);
+        marker.map(RunMarker::remark)
+                .ifPresent(held -> all.add(new Remark(Tone.NEUTRAL, held.headline(), held.detail())));
         if (run.map(RunState::hasEnded).orElse(true)) {
             context.hindrance().ifPresent(why -> all.add(new Remark(Tone.NEUTRAL, why)));
         }

@@ -90,7 +90,7 @@ public final class PlanWindow implements AutoCloseable {
     private PlanDialogHost host() {
         return new PlanDialogHost() {
             @Override
-            public void run(PlannedChange change) {
+            public void run(PlannedChange change, String reason) {
                 asked.add(change);
             }
 

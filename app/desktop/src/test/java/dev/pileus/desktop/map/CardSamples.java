@@ -58,7 +58,7 @@ final class CardSamples {
                         Phrase.verbatim(status.name()),
                         Reachability.answers(Reachability.Probe.HEARTBEAT),
                         true,
-                        false),
+                        false, Optional.empty()),
                 badges,
                 domain,
                 groups,

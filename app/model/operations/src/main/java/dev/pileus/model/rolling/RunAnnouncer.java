@@ -1,5 +1,6 @@
 package dev.pileus.model.rolling;
 
+import java.util.ArrayList;
 import dev.pileus.model.cluster.state.RunProgress;
 import dev.pileus.model.cluster.state.RunProgress.Stage;
 import dev.pileus.model.connections.WorkEvents.WorkEvent;
@@ -98,11 +99,15 @@ final class RunAnnouncer {
         var turn =
                 Names.ofMembers(
                         run.inTurn().stream().filter(one -> one.needs(Step.SETTLE)).toList());
+        var done = run.members().stream().filter(member -> !member.needs(Step.SETTLE)).map(MemberRun::name).toList();
+        var waiting = new ArrayList<>(Names.ofMembers(run.members()));
+        waiting.removeAll(Set.copyOf(done));
+        waiting.removeAll(turn);
         var now = context.now();
         return new RunProgress(
                 progress == null ? context.holder().get() : progress.holder(),
                 stage,
-                turn,
+                turn, done, waiting,
                 run.completed() + turn.size(),
                 run.members().size(),
                 paused,

@@ -1,5 +1,6 @@
 package dev.pileus.model.cluster.state;
 
+import java.util.List;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.work.WorkClaim;
@@ -23,11 +24,13 @@ public final class OwnWork {
 
     private final ClusterImage image;
     private final Optional<RunProgress> run;
+    private final List<WorkRecord> jobs;
 
     private record SeenByRun() {}
 
     private OwnWork(ClusterImage image) {
         this.image = image;
+        jobs = WorkRecords.in(image);
         run =
                 RunProgress.lockIn(image)
                         .filter(_ -> image.observations().get(SeenByRun.class).isEmpty())
@@ -117,7 +120,7 @@ public final class OwnWork {
         return run.filter(one -> one.refuses(claim, now))
                 .map(one -> one.refusal(now))
                 .or(() ->
-                        WorkRecords.in(image).stream()
+                        jobs.stream()
                                 .filter(job -> job.claim().conflictsWith(claim))
                                 .findFirst()
                                 .map(job -> job.refusal(now)));
@@ -125,9 +128,19 @@ public final class OwnWork {
 
     /// Returns the job that is changing the state of a member, such as its evacuation.
     public Optional<WorkRecord> jobOn(String member) {
-        return WorkRecords.in(image).stream()
+        return jobs.stream()
                 .filter(job -> job.claim().members().contains(member))
                 .findFirst();
+    }
+
+    /// Returns who works on a member or has evacuated it, since when, and why.
+    public Optional<Phrase> attribution(MemberImage member) {
+        return turnOf(member.name())
+                .map(turn -> Phrase.of("work.by", turn.holder(), turn.since()))
+                .or(() ->
+                        jobOn(member.name())
+                                .or(() -> WorkRecord.ofMaintenance(member.member()))
+                                .map(WorkRecord::attribution));
     }
 
     /// Returns whether a member should get no instances, since other work is about to take it away.

@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 ///
 /// @param holder the user and the computer of that console
 /// @param members the members whose turn it is; empty between turns
+/// @param done the members whose turn has ended; empty if an earlier release runs it
+/// @param waiting the members whose turn has not begun; likewise
 /// @param position the number of members whose turn has begun
 /// @param since when this progress was reached, by that console's clock
 /// @param until the time limit of the stage, after which that console may be gone
@@ -27,6 +29,8 @@ public record RunProgress(
         String holder,
         Stage stage,
         List<String> members,
+ List<String> done,
+ List<String> waiting,
         int position,
         int total,
         boolean paused,
@@ -39,9 +43,12 @@ public record RunProgress(
     private static final String KEY = "user.pileus.progress.v1.";
 
     private static final int NAMED = 3;
+    private static final int LISTED = 30;
 
     public RunProgress {
         members = List.copyOf(members);
+ done = List.copyOf(done);
+ waiting = List.copyOf(waiting);
     }
 
     /// What the run is doing.
@@ -90,9 +97,7 @@ public record RunProgress(
             return new RunProgress(
                     holder,
                     Stage.valueOf(value.apply("stage")),
-                    Stream.of(value.apply("members").split("/"))
-                            .filter(name -> !name.isEmpty())
-                            .toList(),
+names(value.apply("members")), names(value.apply("done")), names(value.apply("waiting")),
                     Integer.parseInt(value.apply("position")),
                     Integer.parseInt(value.apply("total")),
                     Boolean.parseBoolean(value.apply("paused")),
@@ -100,8 +105,12 @@ public record RunProgress(
                     Instant.parse(value.apply("until")));
         } catch (IllegalArgumentException | DateTimeException unreadable) {
             return new RunProgress(
-                    holder, Stage.UNKNOWN, List.of(), 0, 0, false, Instant.EPOCH, Instant.MAX);
+                    holder, Stage.UNKNOWN, List.of(), List.of(), List.of(), 0, 0, false, Instant.EPOCH, Instant.MAX);
         }
+    }
+
+    private static List<String> names(String joined) {
+        return Stream.of(joined.split("/")).filter(name -> !name.isEmpty()).toList();
     }
 
     /// Returns the profile's keys. Members are joined by a slash, which no name can contain.
@@ -113,6 +122,7 @@ public record RunProgress(
                 stage.name(),
                 KEY + "members",
                 String.join("/", members),
+                KEY + "done", String.join("/", done), KEY + "waiting", String.join("/", waiting),
                 KEY + "position",
                 Integer.toString(position),
                 KEY + "total",
@@ -162,6 +172,20 @@ public record RunProgress(
         return members.isEmpty()
                 ? state
                 : Phrase.of("ownwork.run.position", state, position, total);
+    }
+
+    /// Returns how far the run has come, for a console that only follows it.
+    public Remark account(Instant now) {
+        return new Remark(
+                isAdvancing(now) ? Tone.NEUTRAL : Tone.CAUTION,
+                Phrase.of("ownwork.run", headline(now)),
+                done.isEmpty() && waiting.isEmpty()
+                        ? Phrase.verbatim("")
+                        : Phrase.of("work.run.turns", listed(done), listed(waiting)));
+    }
+
+    private static Phrase listed(List<String> names) {
+        return names.isEmpty() ? Phrase.of("work.run.none") : Phrase.firstOf(names, LISTED, ", ");
     }
 
     /// Returns the obstacle of a plan that would interfere with the run.

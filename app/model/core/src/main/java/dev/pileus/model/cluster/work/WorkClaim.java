@@ -83,6 +83,11 @@ public record WorkClaim(
         return kind == Kind.UNKNOWN || members.contains(member) || peers.contains(member);
     }
 
+    /// Returns whether the job takes a member out of service, so that its user is asked why.
+    public boolean takesReason() {
+        return kind == Kind.EVACUATION || kind == Kind.REMOVAL;
+    }
+
     /// Returns whether two jobs must not run at the same time.
     public boolean conflictsWith(WorkClaim other) {
         if (kind == Kind.BACKUP || other.kind == Kind.BACKUP) {

@@ -132,6 +132,17 @@ public record WorkRecord(
         return Phrase.of("work.title." + claim.kind(), Phrase.firstOf(names, NAMED, ", "));
     }
 
+    /// Returns what the job does to its member, such as "Being evacuated".
+    public Phrase state() {
+        return Phrase.of(
+                switch (claim.kind()) {
+                    case EVACUATION -> "work.state.evacuation";
+                    case RESTORE -> "work.state.restore";
+                    case REMOVAL -> "work.state.removal";
+                    case JOIN, MOVE, BACKUP, UNKNOWN -> "work.state.other";
+                });
+    }
+
     /// Returns the console, the time and the reason, such as "ann@laptop, since 12:31: new memory".
     public Phrase attribution() {
         if (claim.kind() == WorkClaim.Kind.UNKNOWN) {

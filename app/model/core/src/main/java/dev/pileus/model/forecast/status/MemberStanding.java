@@ -9,12 +9,19 @@ import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// The colour and the name of a member's state, with its part in a rolling maintenance.
+/// The colour and the name of a member's state, with its part in the work of a console.
 public record MemberStanding(Tone tone, Phrase name) {
     public static MemberStanding of(MemberImage member, OwnWork work) {
         var activity = work.activity(member.name());
-        if (activity.isEmpty() || OwnWork.isLeftOut(member)) {
+        if (OwnWork.isLeftOut(member)) {
             return of(member);
+        }
+        if (activity.isEmpty()) {
+            // The server knows nothing of a job until the console has made its own moves.
+            return work.jobOn(member.name())
+                    .filter(_ -> States.tone(member) == Tone.OK)
+                    .map(job -> new MemberStanding(Tone.ACCENT, job.state()))
+                    .orElseGet(() -> of(member));
         }
         boolean away = member.reachability().hasFailed();
         if (away && !work.expectsOutage(member.name())) {
