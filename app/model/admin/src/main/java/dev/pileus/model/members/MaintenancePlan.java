@@ -1,6 +1,8 @@
 package dev.pileus.model.members;
 
+import dev.pileus.client.ClientException;
 import dev.pileus.model.change.Effect;
+import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlanSheet.State;
@@ -9,6 +11,7 @@ import dev.pileus.model.change.PlannedChange.FollowUp;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.RefusedPlan;
 import dev.pileus.model.change.StepContext;
+import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.expected.ExpectedInstance;
 import dev.pileus.model.change.expected.ExpectedMaintenance;
 import dev.pileus.model.change.expected.InstanceGoal;
@@ -20,12 +23,14 @@ import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
+import dev.pileus.model.forecast.maintenance.InstanceForecast;
 import dev.pileus.model.forecast.maintenance.MaintenanceForecast;
 import dev.pileus.model.forecast.maintenance.PlanStep;
 import dev.pileus.model.forecast.maintenance.RestoreForecast;
 import dev.pileus.model.forecast.status.InstanceTexts;
 import dev.pileus.model.forecast.status.QuorumTexts;
 import dev.pileus.model.instances.PowerChange;
+import dev.pileus.model.instances.move.ForcedRetry;
 import dev.pileus.model.instances.mover.MoveTexts;
 import dev.pileus.model.members.maintenance.MaintenanceEffects;
 import dev.pileus.model.members.maintenance.MaintenanceProgress;
@@ -137,7 +142,7 @@ public record MaintenancePlan(
         return !domain.isEmpty() && forecast.canRun();
     }
 
-    /// Returns the equivalent commands of the stock client, one a line.
+    /// Returns the nearest commands of the stock client, one a line.
     String commandLines() {
         var lines =
                 forecast.steps().isEmpty()
@@ -168,7 +173,11 @@ public record MaintenancePlan(
 
     @Override
     public List<Effect> effects(ClusterImage image) {
-        return Stream.of(services.effects(), MaintenanceEffects.of(forecast, image), notes)
+        return Stream.of(
+                        services.effects(),
+                        MaintenanceEffects.of(forecast, image),
+                        ForcedRetry.effects(forecast.shutdowns()),
+                        notes)
                 .flatMap(List::stream)
                 .toList();
     }
@@ -216,6 +225,16 @@ public record MaintenancePlan(
 
     @Override
     public Outcome run(StepContext context, Progress progress) {
+        try {
+            ForcedRetry.prepare(context, forecast.shutdowns());
+        } catch (ClientException | FailedException failure) {
+            return Outcome.failed(
+                    List.of(
+                            new Remark(
+                                    Tone.DANGER,
+                                    Phrase.of("pause.force.failed"),
+                                    ErrorTexts.of(failure))));
+        }
         var readBack = context.readBack();
         var judged = new ConcurrentHashMap<InstanceKey, InstanceResult>();
         var took = new AtomicReference<>(Duration.ZERO);
@@ -234,12 +253,35 @@ public record MaintenancePlan(
         if (!result.isDone()) {
             result.leftStopped()
                     .forEach(left -> readBack.found(ExpectedInstance.leftStopped(left.instance())));
-            return outcome(result, true);
+            var failed = outcome(result, true);
+            return ForcedRetry.offer(context.forcedStops(), this::remainder)
+                    .map(failed::withFollowUp)
+                    .orElse(failed);
         }
         took.set(Duration.ofNanos(System.nanoTime() - begun));
         readBack.expect(expected);
         boolean confirmed = readBack.confirm().isAsPlanned();
         return services.addTo(outcome(result.with(judged), confirmed));
+    }
+
+    /// Plans what a failed run has left to do. Instances that were to stay still do.
+    private PlannedChange remainder(ClusterImage image) {
+        var member = forecast.member();
+        return switch (forecast) {
+            case EvacuationForecast first -> {
+                var staying =
+                        first.instances().stream()
+                                .map(InstanceForecast::key)
+                                .filter(key -> first.move(key).isEmpty())
+                                .toList();
+                var again =
+                        EvacuationForecast.of(
+                                image, member, first.mode(), commands.remote(), staying);
+                yield evacuation(image, again, commands, List.of()).orRefused(image);
+            }
+            case RestoreForecast first ->
+                    restore(image, member, first.mode(), "", commands).orRefused(image);
+        };
     }
 
     /// Returns the plan's own outcome, to which the runner adds the findings of the read-back.

@@ -13,6 +13,7 @@ import java.util.List;
 /// @param after the number of instances on each member afterwards; may be empty
 /// @param remarks the remarks below the rows
 /// @param commands the equivalent commands of the stock client, one per line
+/// @param approximate whether the console's own mover does better than those commands
 public record PlanSheet(
         String title,
         String subtitle,
@@ -23,6 +24,7 @@ public record PlanSheet(
         String after,
         List<Remark> remarks,
         String commands,
+        boolean approximate,
         Approval approval) {
     public PlanSheet {
         verdicts = List.copyOf(verdicts);
@@ -31,10 +33,33 @@ public record PlanSheet(
         remarks = List.copyOf(remarks);
     }
 
+    /// Creates a sheet whose commands do the same as the plan.
+    public PlanSheet(
+            String title,
+            String subtitle,
+            List<Remark> verdicts,
+            List<String> heads,
+            List<Row> rows,
+            String nothing,
+            String after,
+            List<Remark> remarks,
+            String commands,
+            Approval approval) {
+        this(
+                title, subtitle, verdicts, heads, rows, nothing, after, remarks, commands, false,
+                approval);
+    }
+
+    /// Returns the heading of the commands.
+    public Phrase commandsHead() {
+        return Phrase.of(approximate ? "plan.commands.nearest" : "plan.commands");
+    }
+
     /// A row of the plan dialog's table: what the change does to one entity, e.g. an instance.
     ///
     /// @param key identifies the row in progress reports
     /// @param tone the colour of the action and of the impact on users
+    /// @param saved the texts that a plan file holds and compares, whichever cells show them
     public record Row(
             Object key,
             String subject,
@@ -42,7 +67,37 @@ public record PlanSheet(
             String place,
             String meanwhile,
             String why,
-            Tone tone) {}
+            Tone tone,
+            List<String> saved) {
+        public Row {
+            saved = List.copyOf(saved);
+        }
+
+        /// Creates a row of which a plan file holds all cells but the reason.
+        public Row(
+                Object key,
+                String subject,
+                String action,
+                String place,
+                String meanwhile,
+                String why,
+                Tone tone) {
+            this(
+                    key,
+                    subject,
+                    action,
+                    place,
+                    meanwhile,
+                    why,
+                    tone,
+                    List.of(subject, action, place, meanwhile));
+        }
+
+        /// Returns this row with other texts in its last three cells, and the same in a plan file.
+        public Row showing(String otherPlace, String otherMeanwhile, String otherWhy) {
+            return new Row(key, subject, action, otherPlace, otherMeanwhile, otherWhy, tone, saved);
+        }
+    }
 
     /// The button that runs the change.
     ///
