@@ -314,7 +314,10 @@ public final class Mover {
             throw ended;
         } catch (ClientException | FailedException stuck) {
             failure.addSuppressed(stuck);
-            throw unfinished(first, failure);
+            // Incus refuses every change of an instance that has ignored its shutdown.
+            throw failure instanceof InstanceStop.SlowShutdownException
+                    ? failure
+                    : unfinished(first, failure);
         }
         if (!completed && copyingAhead && !context.isStopped()) {
             // A snapshot needs room on the source, and a server may refuse a second instance.

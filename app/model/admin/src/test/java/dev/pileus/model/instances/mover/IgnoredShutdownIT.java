@@ -48,7 +48,8 @@ class IgnoredShutdownIT {
 
             assertThat(failures)
                     .map(MoveTrial::text)
-                    .allMatch(text -> text.contains("was not forced. To go on, stop it by force"));
+                    .allMatch(text -> text.contains("was not forced. To go on, stop it by force"))
+                    .noneMatch(text -> text.contains("may be stopped"));
             assertRuns(trial, "web", "m2");
             assertRuns(trial, "dragged", "m1");
 
