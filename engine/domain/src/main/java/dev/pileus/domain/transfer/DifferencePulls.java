@@ -23,14 +23,17 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Brings a volume of this member up to date with a source volume on any member. This member sends
 /// an index of its files ([Pull]); the source member sends each difference ([Part]) before it
-/// answers that request. So neither keeps any state beyond one request. Thread-safe.
+/// answers that request. A pull that follows another [resumes][Resumptions] it where it can.
+/// Thread-safe.
 public final class DifferencePulls {
     /// The value in a list of snapshot row IDs that selects the volume's current files instead of a
     /// snapshot.
@@ -47,6 +50,7 @@ public final class DifferencePulls {
     private final Supplier<UUID> ids;
     private final Map<VolumeName.Kind, Offer> offers = new ConcurrentHashMap<>();
     private final Map<String, Receiver> receivers = new ConcurrentHashMap<>();
+    private final Resumptions resumptions = new Resumptions();
 
     public DifferencePulls(
             Database database,
@@ -138,23 +142,65 @@ public final class DifferencePulls {
     /// @return the bytes that count against the source's quota; 0 if unknown
     public long pull(Origin origin, PoolVolume volume, List<String> snapshots)
             throws InterruptedException {
-        var request = new Pull(ids.get().toString(), here.id(), origin);
-        var receiver = new Receiver(volume, snapshots);
-        receivers.put(request.id(), receiver);
+        var earlier = resumptions.takeReceipt(origin, volume, differences.fingerprint(volume));
+        var receiver = new Receiver(volume, snapshots, false);
+        var kept = transfer(origin, earlier, receiver);
+        if (kept.isPresent()) {
+            resumptions.putReceipt(origin, volume, differences.fingerprint(volume), kept.get());
+        }
+        return receiver.sourceUsage;
+    }
+
+    /// Returns the source of one refresh of `volume`.
+    MemberRefresh refreshFrom(Origin origin, PoolVolume volume) {
+        return new MemberRefresh(this, differences, resumptions, origin, volume);
+    }
+
+    /// Resumes a pull into a volume that consists of hard links.
+    ///
+    /// @return the ID of the new pull, if the source can resume it
+    Optional<String> pullIntoLinks(Origin origin, PoolVolume clone, String earlier)
+            throws InterruptedException {
+        return transfer(origin, Optional.of(earlier), new Receiver(clone, List.of(), true));
+    }
+
+    private Optional<String> transfer(Origin origin, Optional<String> earlier, Receiver receiver)
+            throws InterruptedException {
+        var id = ids.get().toString();
+        receivers.put(id, receiver);
         try {
-            differences.describe(
-                    volume,
-                    description -> {
-                        if (origin.member() == here.id()) {
-                            serve(request, description);
-                        } else {
-                            peers.send(member(origin.member()), request, description);
-                        }
-                    });
-            return receiver.sourceUsage;
+            if (earlier.isEmpty() || !resume(new Pull(id, here.id(), origin, earlier.get()))) {
+                var request = new Pull(id, here.id(), origin, null);
+                differences.describe(receiver.volume, description -> ask(request, description));
+            }
+            return Optional.of(id).filter(_ -> receiver.resumable);
         } finally {
-            receivers.remove(request.id());
+            receivers.remove(id);
             receiver.close();
+        }
+    }
+
+    /// Returns false if the source no longer has the index of the earlier pull.
+    private boolean resume(Pull request) throws InterruptedException {
+        try {
+            ask(request, InputStream.nullInputStream());
+            return true;
+        } catch (IOException e) {
+            throw VolumeDifferences.failure(e);
+        } catch (ApiException e) {
+            if (e.status() != Resumptions.GONE) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    private void ask(Pull request, InputStream description)
+            throws IOException, InterruptedException {
+        if (request.origin().member() == here.id()) {
+            serve(request, description);
+        } else {
+            peers.send(member(request.origin().member()), request, description);
         }
     }
 
@@ -165,7 +211,10 @@ public final class DifferencePulls {
         if (offer == null) {
             throw new ApiException(400, "Volumes of this type cannot be copied");
         }
-        try (var outgoing = differences.to(description)) {
+        var earlier = request.resumes();
+        var outgoing =
+                earlier == null ? differences.to(description) : resumptions.takeSender(earlier);
+        try {
             if (!offer.locks()
                     .within(
                             origin.row(),
@@ -173,16 +222,24 @@ public final class DifferencePulls {
                             _ -> send(request, outgoing, offer.finder().find(origin.row())))) {
                 throw new ApiException(409, "The source is busy with another operation");
             }
+        } catch (RuntimeException | InterruptedException e) {
+            outgoing.close();
+            throw e;
         }
+        resumptions.keepOrClose(request.id(), outgoing);
         return new Done();
     }
 
     private void send(Pull request, Outgoing outgoing, FoundVolume source)
             throws InterruptedException {
         var parts = request.origin().parts();
+        outgoing.setResumable(
+                parts.getLast() == OWN_FILES
+                        && !request.origin().allowInconsistent()
+                        && VolumeDifferences.canResume(source.volume()));
         for (var index = 0; index < parts.size(); index++) {
             var usage = parts.get(index) == OWN_FILES ? source.volume().countedUsage() : 0;
-            var sink = sink(request, new Part(request.id(), index, usage));
+            var sink = sink(request, new Part(request.id(), index, usage, outgoing.isResumable()));
             if (parts.get(index) == OWN_FILES) {
                 var freezer =
                         request.origin().allowInconsistent() ? Freezer.NONE : source.freezer();
@@ -211,6 +268,7 @@ public final class DifferencePulls {
             return;
         }
         var clone = volume.temporary(VolumeName.Purpose.INCOMING, row);
+        outgoing.expectClone(volume);
         try {
             freezer.unlessAtomic(volume)
                     .whileFrozen(() ->
@@ -235,6 +293,7 @@ public final class DifferencePulls {
             }
             receiver.receive(part.index(), stream);
             receiver.sourceUsage = part.usage();
+            receiver.resumable = part.resumable();
             return new Done();
         } catch (ApiException refused) {
             VolumeDifferences.drain(stream);
@@ -255,10 +314,13 @@ public final class DifferencePulls {
     private final class Receiver {
         private final PoolVolume volume;
         private final List<String> snapshots;
+        private final boolean linked;
         private boolean closed;
         private volatile long sourceUsage;
+        private volatile boolean resumable;
 
-        Receiver(PoolVolume volume, List<String> snapshots) {
+        Receiver(PoolVolume volume, List<String> snapshots, boolean linked) {
+            this.linked = linked;
             this.volume = volume;
             this.snapshots = snapshots;
         }
@@ -266,6 +328,10 @@ public final class DifferencePulls {
         synchronized void receive(int index, InputStream stream) throws InterruptedException {
             if (closed) {
                 throw unknown();
+            }
+            if (linked) {
+                differences.receiveIntoLinks(volume, stream);
+                return;
             }
             differences.receive(
                     volume,
@@ -282,13 +348,18 @@ public final class DifferencePulls {
 
     /// The message that asks the source member for a volume's snapshots and files. Its stream is
     /// the index of the receiver's files.
+    ///
+    /// @param resumes the ID of an earlier pull whose index the source uses instead; the stream is
+    ///   then empty
     @JsonTypeName("DifferencePulls.Pull")
-    record Pull(String id, long receiver, Origin origin) implements Message.Command {}
+    record Pull(String id, long receiver, Origin origin, @Nullable String resumes)
+            implements Message.Command {}
 
     /// The message that carries the difference for one snapshot, or for the current files, in
     /// response to a [Pull].
     ///
     /// @param usage the bytes that count against the source's quota; 0 if unknown
+    /// @param resumable whether the source keeps its index after this pull
     @JsonTypeName("DifferencePulls.Part")
-    record Part(String pull, int index, long usage) implements Message.Command {}
+    record Part(String pull, int index, long usage, boolean resumable) implements Message.Command {}
 }

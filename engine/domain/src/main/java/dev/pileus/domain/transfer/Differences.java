@@ -3,6 +3,7 @@ package dev.pileus.domain.transfer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /// Makes one directory tree equal to another by sending only what differs. The streams are one-way,
 /// carry a format version and detect damage. Owners, modes, times, links, devices, holes and
@@ -37,6 +38,26 @@ public interface Differences {
     ///   afterwards
     void applyToInstance(Path folder, InputStream difference) throws InterruptedException;
 
+    /// Fills an empty directory with the directories of a tree and with hard links to its files,
+    /// which gives those a new change time. Only [#applyToLinks] may change the result.
+    ///
+    /// @return false if the file system refuses, which leaves `to` incomplete
+    boolean link(Path from, Path to) throws InterruptedException;
+
+    /// Works as [#apply] on the result of [#link]: copies each file before it changes it.
+    void applyToLinks(Path folder, InputStream difference) throws InterruptedException;
+
+    /// Returns the fingerprint of a tree, without reading the contents of its files; empty if the
+    /// tree is unreadable or has nested subvolumes. It omits the root's own metadata and
+    /// `backup.yaml`, which are sent again after [Sender#suspend].
+    Optional<Fingerprint> fingerprint(Path folder) throws InterruptedException;
+
+    /// Digests of the names and inodes in a tree. A btrfs snapshot has those of its original.
+    ///
+    /// @param exact differs after any later change
+    /// @param apartFromLinks omits the change times, so that [#link] does not affect it
+    record Fingerprint(String exact, String apartFromLinks) {}
+
     /// The kinds of transfer pass, which differ in whether the source tree is read again later.
     enum Pass {
         /// A pass over a tree that no later pass reads again, such as a snapshot. All its files are
@@ -57,6 +78,14 @@ public interface Differences {
         /// again. Reading fails if a file is unreadable. The folder is open on return, and may then
         /// be renamed.
         InputStream next(Path folder, Pass pass) throws IOException;
+
+        /// Announces that the next pass reads a snapshot of a btrfs subvolume, to be taken after
+        /// this call. [Pass#LIVE] then treats successive snapshots as one tree.
+        void expectClone(Path subvolume) throws IOException;
+
+        /// Prepares for a long wait by moving a large index out of memory. The next pass replaces
+        /// the `backup.yaml` in the root, which the receiving member rewrites meanwhile.
+        void suspend() throws IOException;
 
         @Override
         void close();

@@ -48,7 +48,9 @@ public final class RefreshProcedure<S> {
         var target = targets.apply(held.row());
         var selection = select(target, offered, excludeOlder);
         var from = origin.apply(selection.missing());
-        run(held, target, selection, (clone, names) -> pulls.pull(from, clone, names));
+        var source = pulls.refreshFrom(from, target.volume());
+        run(held, target, selection, source);
+        source.committed();
     }
 
     /// Locks an instance or custom volume and refreshes it from a server outside the cluster.
@@ -94,6 +96,11 @@ public final class RefreshProcedure<S> {
             List<String> names,
             RefreshSource source)
             implements RefreshSteps {
+        @Override
+        public void createClone(PoolVolume volume, PoolVolume clone) throws InterruptedException {
+            source.createClone(volume, clone);
+        }
+
         @Override
         public void fetch(PoolVolume clone) throws InterruptedException {
             source.update(clone, names);

@@ -2,10 +2,12 @@ package dev.pileus.domain.transfer;
 
 import dev.pileus.api.ApiException;
 import dev.pileus.domain.storage.OpenSnapshot;
+import dev.pileus.domain.storage.PoolFeature;
 import dev.pileus.domain.storage.PoolVolume;
 import dev.pileus.domain.storage.VolumeCopier;
 import dev.pileus.domain.storage.VolumeDriver;
 import dev.pileus.domain.storage.VolumeSettings;
+import dev.pileus.domain.transfer.Differences.Fingerprint;
 import dev.pileus.domain.transfer.Differences.Pass;
 import dev.pileus.domain.transfer.Differences.Sender;
 import java.io.IOException;
@@ -14,6 +16,7 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /// Transfers volumes as [Differences], through their mounts. Snapshots go first, oldest first: each
 /// is written over the receiving volume's files and then taken there, so that a copy-on-write pool
@@ -64,6 +67,31 @@ public final class VolumeDifferences implements VolumeCopier {
         if (!snapshot.isEmpty()) {
             volume.snapshot(snapshot);
         }
+    }
+
+    /// Creates a temporary volume whose files are hard links to those of another in its `dir` pool.
+    ///
+    /// @return false if that has failed
+    boolean link(PoolVolume volume, PoolVolume clone) throws InterruptedException {
+        clone.create(VolumeSettings.DEFAULT);
+        return differences.link(volume.mount(), clone.mount());
+    }
+
+    /// Applies a difference to the result of [#link].
+    void receiveIntoLinks(PoolVolume clone, InputStream difference) throws InterruptedException {
+        differences.applyToLinks(clone.mount(), difference);
+    }
+
+    /// Returns the fingerprint of a volume's files; empty unless the volume [#canResume].
+    Optional<Fingerprint> fingerprint(PoolVolume volume) throws InterruptedException {
+        return canResume(volume) ? differences.fingerprint(volume.mount()) : Optional.empty();
+    }
+
+    /// Returns whether change times tell what has changed in a volume since an earlier transfer,
+    /// which holds on `btrfs` and `dir`.
+    static boolean canResume(PoolVolume volume) {
+        return volume.hasSubvolumes()
+                || !(volume.has(PoolFeature.COPY_ON_WRITE) || volume.has(PoolFeature.SHARED));
     }
 
     /// Applies an untrusted difference from outside the cluster to an instance's volume, and then
@@ -150,7 +178,7 @@ public final class VolumeDifferences implements VolumeCopier {
         };
     }
 
-    private static ApiException failure(IOException e) {
+    static ApiException failure(IOException e) {
         var why = Objects.requireNonNullElse(e.getMessage(), "the connection has ended");
         return new ApiException(500, "Failed to send the files: " + why);
     }
@@ -158,6 +186,7 @@ public final class VolumeDifferences implements VolumeCopier {
     /// The sending side of one volume transfer. It cannot be used after a failure. Not thread-safe.
     public static final class Outgoing implements AutoCloseable {
         private final Sender sender;
+        private Pass ownFiles = Pass.LAST;
 
         private Outgoing(Sender sender) {
             this.sender = sender;
@@ -171,7 +200,39 @@ public final class VolumeDifferences implements VolumeCopier {
         /// @throws ApiException 500 if a file is unreadable or the sink fails
         public void send(PoolVolume volume, String snapshot, StreamSink sink)
                 throws InterruptedException {
-            send(volume, snapshot, snapshot.isEmpty() ? Pass.LAST : Pass.SNAPSHOT, sink);
+            send(volume, snapshot, snapshot.isEmpty() ? ownFiles : Pass.SNAPSHOT, sink);
+        }
+
+        /// Sets whether the sender stays usable after it has sent a volume's current files.
+        void setResumable(boolean resumable) {
+            ownFiles = resumable ? Pass.LIVE : Pass.LAST;
+        }
+
+        boolean isResumable() {
+            return ownFiles == Pass.LIVE;
+        }
+
+        /// Prepares to continue in a later request; returns false if that is not possible.
+        boolean suspend() {
+            try {
+                if (isResumable()) {
+                    sender.suspend();
+                }
+                return isResumable();
+            } catch (IOException diskFull) {
+                return false;
+            }
+        }
+
+        /// Announces that a clone of the volume is about to be made and sent.
+        void expectClone(PoolVolume volume) {
+            try {
+                if (isResumable()) {
+                    sender.expectClone(volume.mount());
+                }
+            } catch (IOException e) {
+                throw failure(e);
+            }
         }
 
         /// Sends the files of a volume in use ahead of time, so that a later pass sends only their

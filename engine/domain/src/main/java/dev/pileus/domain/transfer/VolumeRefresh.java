@@ -24,6 +24,9 @@ public final class VolumeRefresh {
     /// The steps of a refresh that differ between instances and custom volumes, and between kinds
     /// of sources.
     public interface RefreshSteps {
+        /// Creates the temporary clone of the volume that is being refreshed.
+        void createClone(PoolVolume volume, PoolVolume clone) throws InterruptedException;
+
         /// Writes the source's new snapshots, and then its files, into the temporary clone of the
         /// volume that is being refreshed.
         void fetch(PoolVolume clone) throws InterruptedException;
@@ -48,6 +51,11 @@ public final class VolumeRefresh {
         /// Writes the new snapshots, oldest first, and then the files.
         void update(PoolVolume clone, List<String> snapshots) throws InterruptedException;
 
+        /// Creates the temporary clone that [#update] writes into.
+        default void createClone(PoolVolume volume, PoolVolume clone) throws InterruptedException {
+            clone.createFrom(volume, VolumeDriver.CURRENT, VolumeSettings.DEFAULT);
+        }
+
         /// Returns a `RefreshSource` that first applies the target volume's quota to the temporary
         /// clone, so that the transfer cannot write more than that.
         default RefreshSource within(ImportQuota quota) {
@@ -71,7 +79,7 @@ public final class VolumeRefresh {
         var restored = volume.temporary(Purpose.RESTORED, held.row());
         volume.replaceWith(restored);
         try {
-            clone.createFrom(volume, VolumeDriver.CURRENT, VolumeSettings.DEFAULT);
+            steps.createClone(volume, clone);
             steps.fetch(clone);
             if (!snapshots.isEmpty()) {
                 incoming.createFrom(clone, VolumeDriver.CURRENT, VolumeSettings.DEFAULT);

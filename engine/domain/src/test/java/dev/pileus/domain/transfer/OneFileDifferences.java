@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.UUID;
 
 /// Transfers the file `f` of a volume, always in full.
@@ -65,6 +66,27 @@ public final class OneFileDifferences implements Differences, Differences.Sender
     public void applyToInstance(Path folder, InputStream difference) {
         apply(folder, difference);
     }
+
+    @Override
+    public boolean link(Path from, Path to) {
+        return false;
+    }
+
+    @Override
+    public void applyToLinks(Path folder, InputStream difference) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Optional<Fingerprint> fingerprint(Path folder) {
+        return Optional.empty();
+    }
+
+    @Override
+    public void expectClone(Path subvolume) {}
+
+    @Override
+    public void suspend() {}
 
     @Override
     public void close() {}

@@ -69,6 +69,10 @@ final class ChunkComparison implements AutoCloseable {
             }
         }
 
+        boolean isOpen() {
+            return opened;
+        }
+
         /// Reads a file, records its chunks in the index, and sends those that differ from the
         /// receiver's.
         ///

@@ -25,6 +25,7 @@ final class DifferenceApplier {
 
     private final Wire.Input input;
     private final PathHandle root;
+    private final Target target;
     private final MemorySegment buffer;
     private final byte[] bytes = new byte[Wire.CHUNK];
     private final SortedListing listing = new SortedListing();
@@ -32,25 +33,34 @@ final class DifferenceApplier {
     /// The path components from the tree's root to the entry being changed.
     private final List<String> path = new ArrayList<>();
 
-    private DifferenceApplier(Wire.Input input, PathHandle root, Arena arena) {
+    /// The kinds of tree that a difference is applied to.
+    enum Target {
+        PLAIN,
+        /// A tree whose root keeps its own metadata.
+        INSTANCE,
+        /// A tree that shares its files with another, so that they must not be changed in place.
+        LINKS
+    }
+
+    private DifferenceApplier(Wire.Input input, PathHandle root, Target target, Arena arena) {
+        this.target = target;
         this.input = input;
         this.root = root;
         this.buffer = arena.allocate(Wire.CHUNK);
     }
 
     /// Applies a difference and syncs the file system.
-    ///
-    /// @param withRoot whether the folder itself gets the sender's metadata
-    static void apply(Path folder, InputStream stream, boolean withRoot) throws IOException {
+    static void apply(Path folder, InputStream stream, Target target) throws IOException {
         try (var root = PathHandle.at(folder);
                 var arena = Arena.ofConfined()) {
-            new DifferenceApplier(new Wire.Input(stream, DifferenceWriter.MAGIC), root, arena)
-                    .run(withRoot);
+            new DifferenceApplier(
+                            new Wire.Input(stream, DifferenceWriter.MAGIC), root, target, arena)
+                    .run();
             root.syncFileSystem();
         }
     }
 
-    private void run(boolean withRoot) throws IOException {
+    private void run() throws IOException {
         try {
             if (step() != Step.ENTER || !Wire.readText(input).isEmpty()) {
                 throw Wire.damaged();
@@ -59,7 +69,7 @@ final class DifferenceApplier {
                 empty(root, 0);
             }
             var metadata = fill(root);
-            if (withRoot) {
+            if (target != Target.INSTANCE) {
                 metadata.applyTo(root);
             }
         } catch (IOException e) {
@@ -123,6 +133,8 @@ final class DifferenceApplier {
         if (input.readBoolean()) {
             remove(directory, name, 0);
             directory.makeNode(name, EntryStatus.REGULAR, 0);
+        } else if (target == Target.LINKS) {
+            unshare(directory, name);
         }
         var metadata = metadata(EntryStatus.REGULAR);
         try (var file = open(directory, name, EntryStatus.REGULAR)) {
@@ -133,6 +145,32 @@ final class DifferenceApplier {
                 }
             }
             metadata.applyTo(file);
+        }
+    }
+
+    /// Replaces a file with a copy of its data and holes.
+    private void unshare(PathHandle directory, String name) throws IOException {
+        try (var shared = open(directory, name, EntryStatus.REGULAR);
+                var from = shared.reading()) {
+            var status = shared.status();
+            directory.remove(name, false);
+            directory.makeNode(name, EntryStatus.REGULAR, 0);
+            try (var file = open(directory, name, EntryStatus.REGULAR);
+                    var to = file.writing()) {
+                var sparse = status.allocated() < status.size();
+                for (var offset = 0L; offset < status.size(); ) {
+                    var length = (int) Math.min(Wire.CHUNK, status.size() - offset);
+                    from.read(offset, buffer.asSlice(0, length));
+                    if (sparse) {
+                        MemorySegment.copy(buffer, ValueLayout.JAVA_BYTE, 0, bytes, 0, length);
+                        writeSparsely(to, offset, length);
+                        offset = from.nextData(offset + length);
+                    } else {
+                        to.write(offset, buffer.asSlice(0, length));
+                        offset += length;
+                    }
+                }
+            }
         }
     }
 

@@ -83,6 +83,10 @@ final class DifferenceWriter {
         return String.join("/", path) + "/" + name;
     }
 
+    boolean isInRoot() {
+        return path.size() == 1;
+    }
+
     void remove(String name) throws IOException {
         begin(Step.REMOVE, name);
     }

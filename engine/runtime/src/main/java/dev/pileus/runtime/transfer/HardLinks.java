@@ -24,8 +24,8 @@ final class HardLinks implements AutoCloseable {
 
     /// The first path under which a transfer pass found a file with several hard links.
     ///
-    /// @param created whether the receiver got a new file in this pass, to which it has no links
-    ///   yet
+    /// @param created whether the receiver may have got a new file in this pass, to which it has no
+    ///   links yet
     record FirstName(String path, boolean created) {}
 
     Optional<FirstName> find(Version file) {

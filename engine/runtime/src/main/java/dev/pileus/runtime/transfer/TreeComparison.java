@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 /// buffers as the sent data, so it matches the receiver's copy even if the tree changes meanwhile.
 /// One thread creates, runs and closes the comparison.
 final class TreeComparison implements AutoCloseable {
+    /// The file in the root of an instance's volume that each member writes for itself.
+    static final String RECORD = "backup.yaml";
+
     private static final long KEEP_ALIVE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final @Nullable IndexReader base;
@@ -46,8 +49,9 @@ final class TreeComparison implements AutoCloseable {
     ///   tree
     /// @param quiet tests whether any later write to a file is sure to change its ctime; only then
     ///   is its version recorded for the next pass
-    record Trust(boolean versions, Predicate<Version> quiet) {
-        static final Trust NONE = new Trust(false, _ -> false);
+    /// @param resumed whether the receiver's [#RECORD] may differ from its index
+    record Trust(boolean versions, Predicate<Version> quiet, boolean resumed) {
+        static final Trust NONE = new Trust(false, _ -> false, false);
     }
 
     /// Prepares a pass that writes the changes to `difference` and the next index to `index`.
@@ -96,6 +100,9 @@ final class TreeComparison implements AutoCloseable {
         index.entry(new Entry(Kind.DIRECTORY, name, digest, version));
         var creation = isSubvolume ? Creation.SUBVOLUME : Creation.DIRECTORY;
         difference.enter(name, had == null ? creation : Creation.NONE);
+        if (trust.resumed() && name.isEmpty()) {
+            difference.remove(RECORD);
+        }
         if (had != null && trust.versions() && had.version().equals(status.version())) {
             knownEntries(directory);
         } else {
@@ -127,7 +134,10 @@ final class TreeComparison implements AutoCloseable {
     private void entry(PathHandle directory, String name, @Nullable Entry had) throws IOException {
         checkCancelledAndKeepAlive();
         try {
-            if (had == null || !isUntouched(directory, had)) {
+            if (had != null && trust.resumed() && name.equals(RECORD) && difference.isInRoot()) {
+                base().skip(had);
+                read(directory, name, null);
+            } else if (had == null || !isUntouched(directory, had)) {
                 read(directory, name, had);
             }
         } catch (ErrnoException e) {
@@ -230,7 +240,8 @@ final class TreeComparison implements AutoCloseable {
             difference.open(name, false, metadata.withSize(patch.end()));
             difference.closeFile();
         }
-        remember(name, status, had == null);
+        // A receiver may patch a copy of the file, to which the other names must be linked again.
+        remember(name, status, patch.isOpen());
     }
 
     private Version version(EntryStatus status) {

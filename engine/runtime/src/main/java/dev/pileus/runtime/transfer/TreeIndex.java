@@ -5,6 +5,7 @@ import dev.pileus.runtime.posix.EntryStatus.Version;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// The format that describes a tree, beginning with its root. A directory is followed by its
@@ -91,8 +92,13 @@ final class TreeIndex {
         private static final Kind[] KINDS = Kind.values();
 
         private final Wire.Input input;
+        private final LongUnaryOperator devices;
 
-        IndexReader(InputStream stream) throws IOException {
+        /// Opens an index.
+        ///
+        /// @param devices maps the recorded device of a file to the one that it has now
+        IndexReader(InputStream stream, LongUnaryOperator devices) throws IOException {
+            this.devices = devices;
             input = new Wire.Input(stream, MAGIC);
         }
 
@@ -111,11 +117,15 @@ final class TreeIndex {
             if (kind == Kind.END) {
                 return null;
             }
-            return new Entry(
-                    kind,
-                    Wire.readText(input),
-                    Digest128.read(input),
-                    new Version(input.readLong(), input.readLong(), Wire.readTime(input)));
+            return new Entry(kind, Wire.readText(input), Digest128.read(input), version());
+        }
+
+        private Version version() throws IOException {
+            var device = input.readLong();
+            return new Version(
+                    device == UNKNOWN.device() ? device : devices.applyAsLong(device),
+                    input.readLong(),
+                    Wire.readTime(input));
         }
 
         /// Reads the next chunk of the current file; null after its last one.

@@ -22,6 +22,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
 import java.time.Duration;
@@ -145,6 +146,79 @@ class TreeDifferencesTest {
         sh(from, change);
 
         assertThat(pass(Pass.LAST)).isLessThan(400_000);
+
+        assertThat(census(to)).isEqualTo(census(from));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "true",
+                "echo ONE >hard",
+                "chmod 600 a/b/f g; setfattr -n user.note -v other g a",
+                "rm a/b/f soft; touch -h soft2; chmod 600 pipe",
+                "echo x | dd of=big bs=1 seek=500000 conv=notrunc status=none",
+                "echo middle | dd of=sparse bs=1M seek=7 conv=notrunc status=none",
+                "truncate -s 200M sparse; truncate -s 5 big"
+            })
+    void changesATreeOfLinksAndNotItsOriginal(String change) throws Exception {
+        pass(Pass.LIVE);
+        var before = census(to);
+        var links = Files.createDirectory(temporary.resolve("links"));
+        assertThat(differences.link(to, links)).isTrue();
+        sh(from, change);
+
+        differences.applyToLinks(links, new ByteArrayInputStream(read(from, Pass.LIVE)));
+
+        assertThat(census(links)).isEqualTo(census(from));
+        assertThat(census(to)).isEqualTo(before);
+        assertThat(Long.parseLong(sh(links, "stat -c %b sparse").strip())).isLessThan(1000);
+        sh(temporary, "rm -r links");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "echo TWO >c/f; touch -r ../from/c/f c/f",
+                "setfattr -n user.note -v other a",
+                "mv g h",
+                "rmdir empty",
+                "touch c/backup.yaml"
+            })
+    void hasAnotherFingerprintAfterAChange(String change) throws Exception {
+        pass(Pass.LIVE);
+        var before = differences.fingerprint(to).orElseThrow();
+        assertThat(differences.fingerprint(to)).contains(before);
+
+        sh(to, change);
+
+        assertThat(differences.fingerprint(to).orElseThrow().exact()).isNotEqualTo(before.exact());
+    }
+
+    @Test
+    void returnsAFingerprintOnlyOnceTheClockHasPassedTheLastChange() throws Exception {
+        var file = to.resolve("f");
+        for (var round = 0; round < 20; round++) {
+            Files.writeString(file, "text");
+
+            assertThat(differences.fingerprint(to)).isPresent();
+
+            assertThat((FileTime) Files.getAttribute(to, "unix:ctime"))
+                    .isGreaterThan((FileTime) Files.getAttribute(file, "unix:ctime"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"true", "echo source >backup.yaml"})
+    void resendsWhatTheFingerprintOmits(String record) throws Exception {
+        sh(from, record);
+        pass(Pass.LIVE);
+        sender.suspend();
+        var before = differences.fingerprint(to).orElseThrow();
+        sh(to, "echo target >backup.yaml; chmod 700 .");
+        assertThat(differences.fingerprint(to)).contains(before);
+
+        assertThat(pass(Pass.LIVE)).isLessThan(NEXT_TO_NOTHING);
 
         assertThat(census(to)).isEqualTo(census(from));
     }

@@ -32,7 +32,7 @@ final class Trees {
                 find . -printf '%P %y %m %U:%G %l %T@\\n' | sort
                 find . -type f -exec cksum {} + | sort
                 find . ! -type d -links +1 -printf '%i %P\\n' | sort -k2 |
-                    awk '{ if (!($1 in first)) first[$1] = $2; print $2 " = " first[$1] }'
+                    awk '{ if (!($1 in first)) first[$1] = $2; else print $2 " = " first[$1] }'
                 find . -print0 | sort -z | xargs -0 getfattr --no-dereference --dump --match=-\
                 """);
     }

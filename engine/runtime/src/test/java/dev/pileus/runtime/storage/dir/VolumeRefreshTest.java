@@ -113,6 +113,11 @@ class VolumeRefreshTest {
         }
 
         @Override
+        public void createClone(PoolVolume volume, PoolVolume clone) throws InterruptedException {
+            clone.createFrom(volume, VolumeDriver.CURRENT, VolumeSettings.DEFAULT);
+        }
+
+        @Override
         public void fetch(PoolVolume clone) throws InterruptedException {
             differences.describe(
                     clone,
