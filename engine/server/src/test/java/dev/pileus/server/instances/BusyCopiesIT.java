@@ -25,7 +25,6 @@ class BusyCopiesIT {
     @Test
     void freezesTheSourceUnlessInconsistencyIsAllowed(PileusCluster cluster) throws Exception {
         cluster.launch("c1", "m2");
-        cluster.incus("exec", "c1", "--", "sh", "-c", "echo x >/gate");
 
         assertThat(statusDuring(cluster, "copy c1 c2 --target m2")).contains("\"Frozen\"");
         assertThat(statusDuring(cluster, "copy c1 c3 --target m3 --allow-inconsistent"))
@@ -36,6 +35,8 @@ class BusyCopiesIT {
     }
 
     private static String statusDuring(PileusCluster cluster, String copy) throws Exception {
+        // A refresh opens only the files that have changed.
+        cluster.incus("exec", "c1", "--", "sh", "-c", "echo x >>/gate");
         var home = cluster.member("m2").stateDir();
         var file = home.resolve("storage-pools/default/containers/c1/rootfs/gate");
         var builder =
