@@ -198,7 +198,7 @@ public final class Mover {
 
     private void carry(PlannedMove move, List<Carrier> carriers, Capabilities capabilities) {
         copyingAhead = !move.equals(move.stoppingFirst());
-        copyAhead(carriers);
+        copyAhead(carriers, capabilities.storage().refreshesFromSnapshots() ? 1 : 2);
         stage(carriers, Carrier::prepareStop);
         copyingAhead = false;
         var stopping = move.parts().stream().filter(part -> !ServerMove.needsNoStop(part)).toList();
@@ -231,14 +231,18 @@ public final class Mover {
     }
 
     /// Ends early if the instances change as much as a round can copy.
-    private void copyAhead(List<Carrier> carriers) {
+    ///
+    /// @param leastRounds without snapshots, the first refresh of a copy reads all its files
+    private void copyAhead(List<Carrier> carriers, int leastRounds) {
         var last = MoveMark.LIMIT;
         for (int round = 1; round <= MOST_ROUNDS; round++) {
             long begun = System.nanoTime();
             int current = round;
             stage(carriers, (carrier, within) -> carrier.copyAhead(within, current));
             var took = Duration.ofNanos(System.nanoTime() - begun);
-            if (took.compareTo(SHORT_ROUND) < 0 || took.multipliedBy(2).compareTo(last) > 0) {
+            if (round >= leastRounds
+                    && (took.compareTo(SHORT_ROUND) < 0
+                            || took.multipliedBy(2).compareTo(last) > 0)) {
                 return;
             }
             last = took;
