@@ -3,6 +3,7 @@ package dev.pileus.model.instances.mover;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.move.MoveMark;
@@ -19,10 +20,11 @@ import org.junit.jupiter.api.Test;
 @RealIncus
 class IgnoredShutdownIT {
     /// Shares one wait among an evacuated, a staying and a dragged guest, and one that the user
-    /// treats as the message advises.
+    /// treats as the message advises. All go to `m4`, so that their jobs do not conflict.
     @Test
-    void anIgnoredShutdownHasAWayForward(IncusCluster cluster) {
-        try (var trial = new MoveTrial(cluster);
+    void anIgnoredShutdownHasAWayForward() {
+        try (var cluster = IncusCluster.start(ClusterOptions.size(4));
+                var trial = new MoveTrial(cluster);
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             launchIgnoring(cluster, "web", "m2");
             launchIgnoring(cluster, "staying", "m3");
@@ -31,8 +33,8 @@ class IgnoredShutdownIT {
             launchIgnoring(cluster, "advised", "m1");
             var plans =
                     Stream.of(
-                                    MoveTrial.move("advised", "m2"),
-                                    MoveTrial.move("dragged", "m2"),
+                                    MoveTrial.move("advised", "m4"),
+                                    MoveTrial.move("dragged", "m4"),
                                     MoveTrial.evacuation("m2"),
                                     MoveTrial.evacuation("m3"))
                             .map(trial::plan)
@@ -56,8 +58,8 @@ class IgnoredShutdownIT {
             cluster.client("stop", "--force", "advised");
             cluster.client("start", "advised");
             cluster.client("config", "set", "advised", "boot.host_shutdown_timeout=0");
-            trial.succeed(MoveTrial.move("advised", "m2"));
-            assertRuns(trial, "advised", "m2");
+            trial.succeed(MoveTrial.move("advised", "m4"));
+            assertRuns(trial, "advised", "m4");
 
             followUp(trial, failures.get(3));
             assertThat(trial.instance("staying").isUp()).isFalse();
@@ -70,11 +72,9 @@ class IgnoredShutdownIT {
             trial.succeed(new MemberRequest.Restore("m2", RestoreMode.SKIP, ""));
 
             followUp(trial, failures.get(1));
-            assertRuns(trial, "dragged", "m2");
+            assertRuns(trial, "dragged", "m4");
             assertThat(trial.instance("dragged").config())
                     .doesNotContainKeys("boot.host_shutdown_timeout", MoveMark.KEY);
-        } finally {
-            cluster.tidy();
         }
     }
 
