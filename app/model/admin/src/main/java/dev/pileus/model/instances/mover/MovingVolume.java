@@ -80,6 +80,10 @@ record MovingVolume(StepContext context, MoveMark mark, AttachedVolume volume) {
     /// added to this one.
     void keepOn(String member) {
         var kept = on(member);
+        // The search for hard links exports a volume before it is marked.
+        if (find(mark.from()).isPresent()) {
+            export().discard();
+        }
         if (!isMarked(kept)) {
             return;
         }
@@ -88,9 +92,6 @@ record MovingVolume(StepContext context, MoveMark mark, AttachedVolume volume) {
             if (snapshot.startsWith(mark.prefix())) {
                 context.finish(calls.deleteSnapshot(volume.pool(), kept, snapshot), MoveMark.LIMIT);
             }
-        }
-        if (find(mark.from()).isPresent()) {
-            export().discard();
         }
         find(member.equals(mark.to()) ? mark.from() : mark.to())
                 .filter(this::isMarked)

@@ -7,6 +7,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.client.ClientSettings;
 import dev.pileus.client.ServerClient;
 import dev.pileus.model.change.Outcome;
+import dev.pileus.model.change.VolumeSteps;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.forecast.move.MoveMark;
 import dev.pileus.testkit.Command;
@@ -178,6 +179,8 @@ final class MoveDrill implements AutoCloseable {
                 .containsExactly(member, true);
         assertThat(trial.definition(GUEST)).isEqualTo(definition);
         assertThat(trial.server().instances().listBackups("default", GUEST)).isEmpty();
+        assertThat(trial.server().volumes().list("default", pool))
+                .noneMatch(volume -> VolumeSteps.hasBackups(trial.server(), pool, volume));
         assertThat(shell("cat /token /data/token").lines()).containsExactly(token, token);
         assertThat(trial.volumes(pool))
                 .hasSize(withVolume ? 1 : 0)
