@@ -132,7 +132,7 @@ final class ApplyCommand extends ConsoleCommand {
             Invocation invocation)
             throws InterruptedException, PlanFileException {
 
-        application.saved().cluster().verify(read);
+        application.verifyCluster(read);
         var image =
                 ClusterReading.withServices(
                         cluster, invocation, application.saved().request(), read);

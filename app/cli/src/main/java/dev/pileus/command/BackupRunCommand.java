@@ -78,7 +78,7 @@ final class BackupRunCommand extends ConsoleCommand {
         } catch (CommandFailure failure) {
             if (!dryRun && failure.status() != CommandFailure.USAGE) {
                 new BackupJournals(invocation.directory())
-                        .find(connect.resolve(invocation))
+                        .find(connect.lastCluster(invocation), connect.resolve(invocation).name())
                         .ifPresent(journal ->
                                 journal.recordFailure(
                                         BackupLocationOptions.store(to, invocation),

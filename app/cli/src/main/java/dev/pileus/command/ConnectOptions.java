@@ -3,6 +3,7 @@ package dev.pileus.command;
 import dev.pileus.model.backup.job.JobAccess;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.connections.ClusterIdentity;
 import dev.pileus.model.connections.ClusterMarks;
 import dev.pileus.model.connections.CommandLineLogin;
 import dev.pileus.model.connections.ConnectionBook;
@@ -87,6 +88,12 @@ public final class ConnectOptions {
                 .connection();
     }
 
+    /// Returns the identity of the cluster without contacting it.
+    ClusterIdentity lastCluster(Invocation invocation) {
+        var connector = via.resolving(connector(invocation, book(invocation)));
+        return connector.lastCluster(found(invocation, connector, required()).connection());
+    }
+
     /// Opens the cluster for a command that may change it. The connection has the production and
     /// read-only marks of all saved connections to that cluster. The caller closes it.
     public ConnectedCluster open(Invocation invocation) {
@@ -99,6 +106,8 @@ public final class ConnectOptions {
         var cluster = connect(invocation, target().orElse(otherwise));
         var connection = cluster.connection();
         connection.mark(new ClusterMarks(cluster.book(), cluster.connector()).of(connection));
+        // Records the cluster before the command changes its certificate or its members.
+        var _ = connection.cluster();
         new HistoryFolder(invocation.directory())
                 .recordWork(connection, ClusterImage::nothing, invocation.clock());
         return cluster;
@@ -124,8 +133,7 @@ public final class ConnectOptions {
         var saved = found(invocation, via.resolving(connector), required()).connection();
         unlockKeys(new CommandLineLogin(connector, book), List.of(saved));
         var routed = via.applyTo(connector, saved);
-        // Without a pin, only the server can tell the certificate under which the host access is
-        // saved.
+        // Without a pin, the address may lead to a cluster that this computer has not seen there.
         var connection =
                 saved.pin().isEmpty() && routed.open(saved) instanceof Opening.Opened(var answered)
                         ? answered

@@ -72,7 +72,7 @@ final class HistoryCommand extends ConsoleCommand {
         var none = Phrase.of("history.command.none", connection.name());
         var store =
                 new HistoryFolder(invocation.directory())
-                        .find(connection)
+                        .find(connect.lastCluster(invocation))
                         .orElseThrow(() -> new CommandFailure(none));
         var export = new HistoryExport(store, query, invocation.messages());
         try {

@@ -68,6 +68,8 @@ final class PlanOutput {
             return 0;
         }
         try {
+            // Records the certificate, so that the plan can be applied after its replacement.
+            var _ = cluster.connection().cluster();
             var identity = PlannedCluster.of(cluster.name(), cluster.connection(), image);
             var file = SavedPlan.of(request, facts, identity, invocation.messages());
             if (piped) {

@@ -2,15 +2,23 @@ package dev.pileus.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.client.Endpoint;
+import dev.pileus.model.backup.job.BackupJournal;
+import dev.pileus.model.backup.job.BackupJournals;
 import dev.pileus.model.backup.location.BackupStores;
 import dev.pileus.model.backup.restic.ResticStore;
 import dev.pileus.model.backup.store.CaptureFault;
 import dev.pileus.model.backup.store.StoredBackup;
+import dev.pileus.model.connections.ClusterRegistry;
+import dev.pileus.model.connections.IdentityChoice;
+import dev.pileus.model.connections.Route;
+import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.testkit.RealCluster;
 import dev.pileus.testkit.ResticRepository;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Runs `pileus backup` against a test cluster, into one store.
@@ -34,6 +42,21 @@ record BackupFixture(RealCluster cluster, Path home, String store) {
                 .access()
                 .save();
         return new BackupFixture(cluster, home, repository.location());
+    }
+
+    /// Returns the journal of the runs through the socket.
+    BackupJournal journal() {
+        var socket = "unix:" + cluster.socket("m1");
+        var saved =
+                new SavedConnection(
+                        socket,
+                        List.of(Endpoint.parse(socket)),
+                        Optional.empty(),
+                        new IdentityChoice.Own(),
+                        "");
+        var identity =
+                new ClusterRegistry(home.resolve("pileus")).read().of(saved, Route.ENVIRONMENT);
+        return new BackupJournals(home.resolve("pileus")).find(identity, socket).orElseThrow();
     }
 
     Path folder() {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.backup.job.BackupJournal;
-import dev.pileus.model.backup.job.BackupJournals;
 import dev.pileus.model.backup.job.BackupSchedule;
 import dev.pileus.model.backup.job.BackupSetup;
 import dev.pileus.model.backup.job.RecordedRun;
@@ -48,10 +47,7 @@ class BackupRetentionIT {
         var pool = backups.client("profile device get default root pool").strip();
         backups.client("storage volume create " + pool + " data --target m3");
         var first = backups.complete();
-        var journal =
-                new BackupJournals(home.resolve("pileus"))
-                        .seenAs("unix:" + cluster.socket("m1"), cluster.fingerprint())
-                        .orElseThrow();
+        var journal = backups.journal();
         journal.save(
                 BackupSetup.of(
                         backups.folder(),

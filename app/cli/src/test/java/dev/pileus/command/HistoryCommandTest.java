@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Event;
 import dev.pileus.api.Json;
+import dev.pileus.api.Server;
 import dev.pileus.client.Endpoint;
 import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.Observations;
+import dev.pileus.model.connections.ClusterRegistry;
 import dev.pileus.model.connections.IdentityChoice;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.history.HistoryFolder;
@@ -42,7 +44,12 @@ class HistoryCommandTest {
                 new ClusterImage(
                         NOON,
                         new Link.Connected("", true),
-                        ClusterImage.nothing().server(),
+                        Json.mapper()
+                                .convertValue(
+                                        Map.of(
+                                                "environment",
+                                                Map.of("certificate_fingerprint", "a".repeat(64))),
+                                        Server.class),
                         ClusterImage.nothing().cluster(),
                         List.of(),
                         List.of(),
@@ -57,11 +64,11 @@ class HistoryCommandTest {
         var folder = new HistoryFolder(directory);
         var store = folder.of(image);
         var endpoints = List.of(Endpoint.parse(target));
-        folder.remember(
-                store,
-                image,
-                new SavedConnection(
-                        "a", endpoints, Optional.empty(), new IdentityChoice.Own(), ""));
+        new ClusterRegistry(directory)
+                .register(
+                        new SavedConnection(
+                                "a", endpoints, Optional.empty(), new IdentityChoice.Own(), ""),
+                        image);
         file = store.path();
         try (var recorder = new HistoryRecorder(store, List.of(), () -> NOON, 1 << 20)) {
             recorder.see(image);

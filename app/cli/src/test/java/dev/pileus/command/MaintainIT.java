@@ -10,6 +10,7 @@ import dev.pileus.client.ServerClient;
 import dev.pileus.command.InProcessCommand.Result;
 import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.cluster.live.FreshImage;
+import dev.pileus.model.connections.ClusterRegistry;
 import dev.pileus.model.connections.ConnectionBook;
 import dev.pileus.model.connections.IdentityChoice;
 import dev.pileus.model.connections.SavedConnection;
@@ -188,7 +189,7 @@ class MaintainIT {
                             folder.of(image), List.of(), clock, HistoryRecorder.SIZE_LIMIT)) {
                 recorder.see(image);
                 recorder.flush();
-                folder.remember(recorder.store(), image, saved);
+                new ClusterRegistry(directory()).register(saved, image);
             }
         }
     }

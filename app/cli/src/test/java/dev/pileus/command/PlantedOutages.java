@@ -11,7 +11,6 @@ import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.IdentityPem;
 import dev.pileus.trust.ServerCertificates;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -147,11 +146,7 @@ final class PlantedOutages {
                 writeCertificate(hosts.servers(), Instant.now().minus(Duration.ofDays(11 * 365)));
         var book = ConnectionBook.in(home);
         var saved = book.connections().getFirst();
-        // The console has known this certificate all along, and keeps the host access under its
-        // fingerprint.
-        Files.copy(
-                home.resolve("hosts/" + saved.pin().orElseThrow().hex() + ".json"),
-                home.resolve("hosts/" + expired.hex() + ".json"));
+        // The console has known this certificate all along.
         book.save(saved.pinned(expired));
         hosts.servers()
                 .forEach(host ->

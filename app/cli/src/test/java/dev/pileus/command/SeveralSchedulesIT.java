@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.model.backup.job.BackupJournal;
-import dev.pileus.model.backup.job.BackupJournals;
 import dev.pileus.model.backup.job.ScheduleTurn;
 import dev.pileus.model.backup.run.Consistency;
 import dev.pileus.model.backup.store.BackupFolder;
@@ -106,9 +105,7 @@ class SeveralSchedulesIT {
     }
 
     private BackupJournal journal() {
-        return new BackupJournals(home.resolve("pileus"))
-                .seenAs("unix:" + backups.cluster().socket("m1"), backups.cluster().fingerprint())
-                .orElseThrow();
+        return backups.journal();
     }
 
     private void waitsForItsTurn(BackupJournal journal, Path folder) throws Exception {

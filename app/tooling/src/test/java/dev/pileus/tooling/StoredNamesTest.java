@@ -47,6 +47,7 @@ class StoredNamesTest {
             cloud-reply WireJson$Reply
             cloud-request WireJson$Request
             cloud-setup SetupFile$Stored
+            cluster-registry ClusterRegistry$Content
             copy-offer CopyOffer
             copy-record CopyRecord
             history-change RecordedEntry$ValueChange

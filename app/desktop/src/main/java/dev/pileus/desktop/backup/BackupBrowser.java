@@ -11,6 +11,7 @@ import dev.pileus.model.backup.store.StoredBackup;
 import dev.pileus.model.backup.worth.BackupSummary;
 import dev.pileus.model.backup.worth.BackupWorth;
 import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.connections.ClusterRegistry;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.nio.file.Path;
@@ -165,7 +166,9 @@ final class BackupBrowser {
         var worth =
                 BackupWorth.read(
                         configuration, source.single().map(StoredBackup::store).orElse(source));
-        var copies = new NewestCopy.Collector(worth.results());
+        var copies =
+                new NewestCopy.Collector(
+                        worth.results(), new ClusterRegistry(configuration).read());
         var summaries = new ArrayList<BackupSummary>();
         backups.forEach(backup -> {
             summaries.add(summary(backup, worth));

@@ -112,10 +112,9 @@ public final class PlanFileActions {
                 "open a plan",
                 () -> {
                     var plan = PlanFormat.open(file);
-                    plan.cluster().verify(image);
-                    return new Opened(
-                            new PlanApplication(plan, applied, false),
-                            Planner.read(plan.request(), sources, image));
+                    var application = new PlanApplication(plan, applied, false);
+                    application.verifyCluster(image);
+                    return new Opened(application, Planner.read(plan.request(), sources, image));
                 },
                 opened -> context.plans().propose(opened.application(), opened.facts()),
                 failure -> context.shell().tell(Tone.DANGER, words(failure)));

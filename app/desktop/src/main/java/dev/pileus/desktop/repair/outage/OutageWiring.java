@@ -138,7 +138,7 @@ public final class OutageWiring {
                         outage,
                         () -> {
                             var store =
-                                    open.or(() -> folder.find(sources.connection().connection()));
+                                    open.or(() -> folder.find(sources.connection().lastCluster()));
                             return new Records(
                                     store, RecordedMap.read(last, store, sources.clock()));
                         },

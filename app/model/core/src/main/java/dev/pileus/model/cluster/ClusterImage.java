@@ -106,12 +106,18 @@ public record ClusterImage(
     /// inferred from missing address keys: servers show them only to administrators, and a
     /// clustered server always has one. An LXD identity must also be allowed to view everything.
     public boolean isRestricted() {
+        return isRestricted(server, IdentityView.of(this), certificates);
+    }
+
+    /// Does the same without an image.
+    public static boolean isRestricted(
+            Server server, IdentityView.Extent view, List<Certificate> certificates) {
         boolean hidesSettings =
                 server.environment().serverClustered()
                         && !server.config().containsKey("cluster.https_address")
                         && !server.config().containsKey("core.https_address");
         return hidesSettings
-                || IdentityView.of(this) == IdentityView.Extent.PARTIAL
+                || view == IdentityView.Extent.PARTIAL
                 || certificates.stream()
                         .filter(Certificate::restricted)
                         .anyMatch(one -> one.fingerprint().equals(server.authUserName()));

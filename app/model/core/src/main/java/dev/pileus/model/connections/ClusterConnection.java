@@ -8,6 +8,7 @@ import dev.pileus.client.ServerClient;
 import dev.pileus.cloud.CephServices;
 import dev.pileus.cloud.session.LocalCephServices;
 import dev.pileus.cloud.session.TlsCephServices;
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.live.ClientSource;
 import dev.pileus.model.cluster.live.Intervals;
 import dev.pileus.model.cluster.live.LiveCluster;
@@ -36,6 +37,7 @@ public final class ClusterConnection implements AutoCloseable {
     private final @Nullable ClientIdentity identity;
     private final CephServices cephServices;
     private final WorkEvents workEvents = new WorkEvents();
+    private final IdentityLookup lookup;
     private volatile ConnectionMark mark;
     private volatile String name;
 
@@ -65,6 +67,7 @@ public final class ClusterConnection implements AutoCloseable {
         this.identity = identity;
         this.cephServices = cephServices(connection, identity, client.route());
         this.mark = connection.mark();
+        this.lookup = new IdentityLookup(this, connector.registry());
         client.protect(mark.readOnly());
     }
 
@@ -113,6 +116,27 @@ public final class ClusterConnection implements AutoCloseable {
     /// was opened for repair.
     public boolean isAnswered() {
         return server.isTrusted();
+    }
+
+    /// Returns the identity of the cluster. Asks the server once; if none answers, returns that of
+    /// the cluster to which the connection has last led. Blocks.
+    public ClusterIdentity cluster() {
+        return lookup.get();
+    }
+
+    /// Does the same, but never asks the server, which may hang.
+    public ClusterIdentity lastCluster() {
+        return lookup.last();
+    }
+
+    /// Does the same, but asks the server again if an image shows other traits than the last one.
+    public ClusterIdentity cluster(ClusterImage image) {
+        return lookup.follow(image);
+    }
+
+    /// Does the same, but always asks the server.
+    public ClusterIdentity identifyCluster() {
+        return lookup.refresh();
     }
 
     /// Returns the route with which the connection was opened.

@@ -77,6 +77,15 @@ public final class Connector {
         chosen = Optional.of(route);
     }
 
+    /// Returns the identity of the cluster to which a connection has last led. Asks no server.
+    public ClusterIdentity lastCluster(SavedConnection connection) {
+        return registry().read().of(connection, route(connection));
+    }
+
+    ClusterRegistry registry() {
+        return new ClusterRegistry(configuration);
+    }
+
     /// Returns a connector that takes this route instead of the saved ones.
     public Connector via(Route route) {
         return new Connector(this, route);

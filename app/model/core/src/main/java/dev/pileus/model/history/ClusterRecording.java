@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The recording of one open connection: finds the cluster's file, runs its recorder, and keeps the
-/// cluster's names in the [HistoryFolder] current. All methods block. Thread-safe.
+/// The recording of one open connection: finds the cluster's file, and runs its recorder. All
+/// methods block. Thread-safe.
 public final class ClusterRecording implements AutoCloseable {
     private final HistoryFolder folder;
     private final ClusterConnection connection;
@@ -22,7 +22,7 @@ public final class ClusterRecording implements AutoCloseable {
     private final Thread atExit = Thread.ofPlatform().name("history-exit").unstarted(this::stop);
 
     private @Nullable HistoryRecorder recorder;
-    private volatile List<String> names = List.of();
+
     private boolean closed;
 
     /// Creates the recording without starting it; see [#start].
@@ -50,7 +50,7 @@ public final class ClusterRecording implements AutoCloseable {
         if (closed) {
             return Optional.empty();
         }
-        var store = folder.of(cluster.image());
+        var store = folder.of(connection.cluster(cluster.image()));
         var started =
                 new HistoryRecorder(
                         store,
@@ -58,7 +58,7 @@ public final class ClusterRecording implements AutoCloseable {
                         time,
                         HistoryRecorder.SIZE_LIMIT);
         recorder = started;
-        started.subscribe(() -> keepNames(started));
+
         started.start(cluster);
         Runtime.getRuntime().addShutdownHook(atExit);
         return Optional.of(started);
@@ -80,15 +80,6 @@ public final class ClusterRecording implements AutoCloseable {
         closed = true;
         if (recorder != null) {
             recorder.close();
-        }
-    }
-
-    private void keepNames(HistoryRecorder running) {
-        var image = cluster.image();
-        var now = HistoryFolder.names(image);
-        if (!now.equals(names) && running.state().status() != HistoryRecorder.Status.FAILING) {
-            names = now;
-            folder.remember(running.store(), image, connection.connection());
         }
     }
 }

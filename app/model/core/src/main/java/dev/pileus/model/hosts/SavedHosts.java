@@ -2,6 +2,7 @@ package dev.pileus.model.hosts;
 
 import dev.pileus.client.Endpoint;
 import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.connections.ClusterIdentity;
 import dev.pileus.model.text.RefusedException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -12,13 +13,13 @@ import java.util.Set;
 public final class SavedHosts {
     private final ClusterConnection connection;
     private final Path directory;
-    private final ClusterKey key;
+    private final ClusterIdentity cluster;
 
-    /// Opens the settings under the key that the cluster has now.
+    /// Opens the settings; may ask the server for the cluster's identity.
     public SavedHosts(ClusterConnection connection, Path directory) {
         this.connection = connection;
         this.directory = directory.toAbsolutePath().normalize();
-        key = ClusterKey.of(directory, connection);
+        cluster = connection.cluster();
     }
 
     public ClusterConnection connection() {
@@ -36,7 +37,7 @@ public final class SavedHosts {
     }
 
     private Path fileIn(String folder) {
-        return directory.resolve(folder).resolve(key.name() + ".json");
+        return cluster.locate(name -> directory.resolve(folder, name + ".json"));
     }
 
     /// Returns the saved settings; empty if there are none, or they cannot be used.
@@ -58,7 +59,8 @@ public final class SavedHosts {
         return saved().or(() -> Optional.of(proposed()).filter(HostSettings::reachesHosts));
     }
 
-    /// Keeps an earlier certificate's gate command, so that saving again does not drop it.
+    /// Keeps the gate command of a cluster that the connection led to before, so that saving again
+    /// does not drop it.
     private HostSettings proposed() {
         var last = RunAccess.read(fileIn(RunAccess.FOLDER));
         var usual = HostCommands.usual(connection.server().product());
@@ -74,9 +76,6 @@ public final class SavedHosts {
     /// @throws RefusedException if they reach no host, or the file cannot be read or written
     public void save(HostSettings settings) {
         file().write(settings);
-        if (connection.isAnswered() && connection.connection().pin().isEmpty()) {
-            key.remember();
-        }
     }
 
     /// Returns the service that runs commands with the present [#settings].

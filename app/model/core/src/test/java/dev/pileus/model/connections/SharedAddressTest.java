@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.ProxySettings;
 import dev.pileus.client.remotes.FoundRemotes;
-import dev.pileus.model.cluster.ClusterImage;
-import dev.pileus.model.history.HistoryFolder;
+import dev.pileus.model.forecast.Scene;
+import dev.pileus.model.forecast.Software;
 import dev.pileus.model.hosts.HostAccess;
 import dev.pileus.model.hosts.HostSettings;
 import dev.pileus.model.hosts.SavedHosts;
@@ -89,12 +89,12 @@ class SharedAddressTest {
     void unpinnedOnesKeepTheirOwnEntryAndHistory() throws IOException {
         var east = remember("east", certified("east.test"));
         var west = remember("west", certified("west.test"));
-        var histories = new HistoryFolder(directory);
-        histories.remember(histories.of(ClusterImage.nothing()), ClusterImage.nothing(), east);
+        var image = Scene.of(Software.INCUS_NEWEST, "m1").imageWithCertificate("a".repeat(64));
+        var history = connector.registry().register(east, image).history();
 
         assertThat(book.connections()).containsExactly(east, west);
-        assertThat(histories.find(east)).isPresent();
-        assertThat(histories.find(west)).isEmpty();
+        assertThat(connector.lastCluster(east).history()).isEqualTo(history);
+        assertThat(connector.lastCluster(west).history()).isNotEqualTo(history);
     }
 
     @Test

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Json;
 import dev.pileus.client.Endpoint;
+import dev.pileus.model.connections.ClusterRegistry;
 import dev.pileus.model.connections.IdentityChoice;
+import dev.pileus.model.connections.Route;
 import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.history.HistoryExport.Format;
 import dev.pileus.model.history.HistorySubject.Kind;
@@ -144,9 +146,10 @@ class HistoryReadingTest {
                 new SavedConnection("a", address, Optional.empty(), new IdentityChoice.Own(), "");
         bench.clients.putAll(Map.of("1".repeat(64), "node1", "2".repeat(64), "node2"));
         var store = histories.of(bench.image());
-        histories.remember(store, bench.image(), saved);
-        assertThat(histories.find(saved.renamed("b")).map(HistoryStore::path))
-                .contains(store.path());
+        var registry = new ClusterRegistry(folder);
+        registry.register(saved, bench.image());
+        assertThat(histories.of(registry.read().of(saved.renamed("b"), Route.ENVIRONMENT)).path())
+                .isEqualTo(store.path());
         bench.fingerprint = "e".repeat(64);
         assertThat(histories.of(bench.image()).path()).isEqualTo(store.path());
         bench.clients.remove("1".repeat(64));

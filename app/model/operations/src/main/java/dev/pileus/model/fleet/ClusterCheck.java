@@ -39,7 +39,7 @@ public record ClusterCheck(
         var api = connection.api();
         var read = FreshImage.read(api, HealthChecks.PARTS, HealthChecks.MEMBER_TIMEOUT, time);
         if (read.isRead()) {
-            var journal = new BackupJournals(directory).of(connection.current(), read);
+            var journal = new BackupJournals(directory).of(connection, read);
             read = read.withObservation(ScheduleStates.ask(journal));
         }
         var image =

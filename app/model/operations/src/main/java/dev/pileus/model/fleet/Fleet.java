@@ -13,7 +13,6 @@ import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.health.HealthReport;
 import dev.pileus.model.health.Severity;
 import dev.pileus.model.text.Phrase;
-import dev.pileus.trust.Fingerprint;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -156,15 +155,12 @@ public final class Fleet {
         }
     }
 
-    private Optional<LastBackup> lastBackup(FleetEntry entry, FleetFacts last) {
+    private Optional<LastBackup> lastBackup(FleetEntry entry) {
         if (!(entry instanceof FleetEntry.Usable(_, var connection, _))) {
             return Optional.empty();
         }
-        return Optional.of(last.certificate())
-                .filter(seen -> !seen.isEmpty())
-                .or(() -> connection.pin().map(Fingerprint::hex))
-                .flatMap(certificate ->
-                        new BackupJournals(book.directory()).seenAs(connection.name(), certificate))
+        return new BackupJournals(book.directory())
+                .find(connector.lastCluster(connection), connection.name())
                 .map(BackupJournal::status)
                 .flatMap(LastBackup::of);
     }
@@ -174,11 +170,7 @@ public final class Fleet {
         var since = last.unknownSince().filter(start::isAfter).orElse(start);
         return new Report(
                 ClusterSummary.unknown(
-                        entry,
-                        start,
-                        since,
-                        reason,
-                        last.facts().with(lastBackup(entry, last.facts()))),
+                        entry, start, since, reason, last.facts().with(lastBackup(entry))),
                 ClusterCheck.unchecked(start, reason.detail()),
                 Optional.of(since),
                 Optional.empty());

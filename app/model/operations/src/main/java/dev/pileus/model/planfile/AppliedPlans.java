@@ -1,6 +1,8 @@
 package dev.pileus.model.planfile;
 
 import dev.pileus.base.DurableFiles;
+import dev.pileus.model.connections.ClusterRegistry;
+import dev.pileus.model.connections.KnownClusters;
 import dev.pileus.model.files.JsonFile;
 import dev.pileus.model.files.JsonFormat;
 import java.io.IOException;
@@ -21,6 +23,7 @@ public final class AppliedPlans {
             JsonFormat.ofRecord(VERSION, RunRecord.class, JsonFormat::line);
 
     private final Path directory;
+    private final ClusterRegistry registry;
     private final InstantSource time;
 
     /// Creates the accessor without reading or writing any file.
@@ -28,7 +31,12 @@ public final class AppliedPlans {
     /// @param configuration the console's configuration directory
     public AppliedPlans(Path configuration, InstantSource time) {
         this.directory = configuration.resolve("applied-plans");
+        this.registry = new ClusterRegistry(configuration);
         this.time = time;
+    }
+
+    KnownClusters knownClusters() {
+        return registry.read();
     }
 
     Instant now() {

@@ -8,6 +8,7 @@ import dev.pileus.model.change.Planner;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.power.StopMarks;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.connections.KnownClusters;
 import dev.pileus.model.planfile.SavedPlan.Consequence;
 import dev.pileus.model.resources.edits.ConfigChange;
 import dev.pileus.model.text.Messages;
@@ -31,6 +32,7 @@ public final class PlanApplication {
 
     private final SavedPlan file;
     private final AppliedPlans applied;
+    private final KnownClusters known;
     private final boolean again;
     private final Optional<Remark> earlier;
 
@@ -44,12 +46,18 @@ public final class PlanApplication {
     public PlanApplication(SavedPlan file, AppliedPlans applied, boolean again) {
         this.file = file;
         this.applied = applied;
+        this.known = applied.knownClusters();
         this.again = again;
         this.earlier = again ? Optional.empty() : applied.of(file).map(PlanApplication::remark);
     }
 
     public SavedPlan saved() {
         return file;
+    }
+
+    /// Checks that a cluster is the one for which the plan was made.
+    public void verifyCluster(ClusterImage image) throws PlanFileException {
+        file.cluster().verify(image, known);
     }
 
     /// Computes the plan again, without asking a server.
@@ -81,7 +89,7 @@ public final class PlanApplication {
 
     private List<Remark> objections(PlannedChange plan, PlanFacts facts, Messages messages) {
         try {
-            file.cluster().verify(facts.image());
+            verifyCluster(facts.image());
         } catch (PlanFileException other) {
             return List.of(new Remark(Tone.DANGER, other.words()));
         }

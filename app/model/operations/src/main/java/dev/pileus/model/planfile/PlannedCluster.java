@@ -2,10 +2,12 @@ package dev.pileus.model.planfile;
 
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.connections.ClusterConnection;
+import dev.pileus.model.connections.KnownClusters;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
 
-/// The cluster for which a saved plan was made. Only the certificate fingerprint identifies it.
+/// The cluster for which a saved plan was made. A file travels between computers, so it names the
+/// certificate instead of a local ID.
 ///
 /// @param name what the connection was called
 /// @param address where the connection led, as `--connect` takes it
@@ -36,14 +38,22 @@ public record PlannedCluster(
 
     /// Checks that the connected cluster is the one for which the plan was made.
     ///
-    /// @throws PlanFileException if it reports another certificate, or none
-    public void verify(ClusterImage image) throws PlanFileException {
+    /// @param known tells whether the cluster had the plan's certificate, and whether others share
+    ///   it
+    /// @throws PlanFileException if it is not known to be that cluster
+    void verify(ClusterImage image, KnownClusters known) throws PlanFileException {
         var presented = certificate(image);
         if (presented.isEmpty()) {
             throw new PlanFileException(Phrase.of("planfile.cluster.unknown"));
         }
-        if (!presented.equals(certificate)) {
-            boolean sameMembers = members(image).stream().anyMatch(members::contains);
+        boolean sameMembers = members(image).stream().anyMatch(members::contains);
+        if (known.presenting(certificate).size() > 1
+                && presented.equals(certificate)
+                && !sameMembers) {
+            throw new PlanFileException(Phrase.of("planfile.cluster.shared", name));
+        }
+        if (!presented.equals(certificate)
+                && !(sameMembers && known.certificatesOf(image).contains(certificate))) {
             throw new PlanFileException(
                     Phrase.of(
                             sameMembers ? "planfile.cluster.replaced" : "planfile.cluster.other",

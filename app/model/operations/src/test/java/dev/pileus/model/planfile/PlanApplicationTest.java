@@ -12,11 +12,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.api.ConfigUpdate;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
+import dev.pileus.client.Endpoint;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Reachability;
+import dev.pileus.model.connections.ClusterRegistry;
+import dev.pileus.model.connections.IdentityChoice;
+import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
@@ -30,6 +34,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -160,6 +165,30 @@ class PlanApplicationTest {
         assertThat(objections(file, scene().imageWithCertificate("b".repeat(64))))
                 .contains("same members", "certificate was replaced");
         assertThat(objections(file, scene().imageWithCertificate(""))).contains("not known");
+    }
+
+    @Test
+    void followsAKnownClusterToItsNewCertificateButNotItsWildcardToAnother()
+            throws PlanFileException {
+        var own = scene().certificate("server", "m1").certificate("server", "m2");
+        var other = Scene.of(Software.INCUS_NEWEST, "x1", "x2").certificate("server", "x1");
+        var rebuilt = scene().certificate("server", "y1");
+        var file = saved(EVACUATE, image(own));
+        var registry = new ClusterRegistry(folder);
+        var prod =
+                new SavedConnection(
+                        "prod",
+                        List.of(Endpoint.parse("https://m1:8443")),
+                        Optional.empty(),
+                        new IdentityChoice.Own(),
+                        "");
+        registry.register(prod, image(own));
+        registry.register(prod.renamed("lab"), image(other));
+
+        assertThat(objections(file, own.imageWithCertificate("b".repeat(64)))).isEmpty();
+        assertThat(objections(file, rebuilt.imageWithCertificate("b".repeat(64))))
+                .contains("set up again");
+        assertThat(objections(file, image(other))).contains("same certificate, but other members");
     }
 
     @Test

@@ -20,9 +20,9 @@ import java.util.stream.Stream;
 public final class BackupJournal {
     private final BackupJournals journals;
     private final JournalFile file;
-    private final ClusterTraits cluster;
+    private final JournalCluster cluster;
 
-    BackupJournal(BackupJournals journals, JournalFile file, ClusterTraits cluster) {
+    BackupJournal(BackupJournals journals, JournalFile file, JournalCluster cluster) {
         this.journals = journals;
         this.file = file;
         this.cluster = cluster;
@@ -265,7 +265,7 @@ public final class BackupJournal {
         return file;
     }
 
-    ClusterTraits cluster() {
+    JournalCluster cluster() {
         return cluster;
     }
 }

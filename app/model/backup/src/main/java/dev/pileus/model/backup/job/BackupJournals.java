@@ -1,13 +1,11 @@
 package dev.pileus.model.backup.job;
 
-import dev.pileus.api.Certificate;
-import dev.pileus.client.ClientException;
 import dev.pileus.model.backup.location.BackupStores;
 import dev.pileus.model.backup.store.BackupStore;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.connections.ClusterConnection;
-import dev.pileus.model.connections.SavedConnection;
+import dev.pileus.model.connections.ClusterIdentity;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,7 +15,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /// Finds the [BackupJournal] of a cluster. All methods block.
@@ -26,48 +23,41 @@ import java.util.regex.Pattern;
 public record BackupJournals(Path configuration) {
     private static final Pattern ID = Pattern.compile("[0-9a-f]{12}");
 
-    /// Returns the journal of an open cluster, which it asks for its certificates.
+    /// Returns the journal of an open cluster, which it asks for its identity.
     public BackupJournal of(ClusterConnection connection) {
-        List<Certificate> trusted;
-        try {
-            trusted = connection.api().certificates().list();
-        } catch (ClientException hidden) {
-            trusted = List.of();
-        }
+        var cluster = connection.identifyCluster();
         // A connection that was opened during an outage has no server information of its own.
         var server =
                 connection.isAnswered() ? connection.server() : connection.api().server().get();
-        return of(ClusterTraits.of(connection.current(), server, trusted));
+        return of(cluster, connection.current().name(), server.environment().serverName());
     }
 
-    /// Returns the journal of a cluster whose server and certificates have been read.
-    public BackupJournal of(SavedConnection connection, ClusterImage image) {
-        return of(ClusterTraits.of(connection, image.server(), image.certificates()));
+    /// Returns the journal of a cluster of which an image is at hand.
+    public BackupJournal of(ClusterConnection connection, ClusterImage image) {
+        var server = image.isRead() ? image.server() : connection.server();
+        return of(
+                connection.cluster(image),
+                connection.current().name(),
+                server.environment().serverName());
     }
 
-    BackupJournal of(ClusterTraits cluster) {
+    BackupJournal of(ClusterIdentity identity, String connection, String server) {
+        var cluster = JournalCluster.of(identity.traits(), connection, server);
         var file =
-                all(_ -> {}).stream()
-                        .filter(one -> one.cluster().matches(cluster))
-                        .max(Comparator.comparing(one -> one.cluster().sharesConnection(cluster)))
+                find(identity, connection)
                         .map(BackupJournal::file)
-                        .orElseGet(() -> file(cluster.newId()));
+                        .orElseGet(() -> file(identity.journals().getFirst()));
         return new BackupJournal(this, file, cluster);
     }
 
-    /// Finds the journal for a connection that cannot be opened; empty if that is ambiguous.
-    public Optional<BackupJournal> find(SavedConnection connection) {
-        return connection
-                .pin()
-                .map(pin -> seenAs(connection.name(), pin.hex()))
-                .orElseGet(() -> only(one -> one.connections().contains(connection.name())));
-    }
-
-    /// Finds the journal of a cluster that cannot be asked. Requires the connection's name as well
-    /// as the fingerprint, since clusters may share a wildcard certificate.
-    public Optional<BackupJournal> seenAs(String connection, String fingerprint) {
-        return only(one ->
-                one.connections().contains(connection) && one.certificates().contains(fingerprint));
+    /// Finds the journal of a cluster without asking it. Of several, which earlier releases could
+    /// begin, prefers the one of the connection with that name.
+    public Optional<BackupJournal> find(ClusterIdentity cluster, String connection) {
+        return all(_ -> {}).stream()
+                .filter(journal -> cluster.journals().contains(journal.id()))
+                .max(
+                        Comparator.comparing(
+                                journal -> journal.cluster().connections().contains(connection)));
     }
 
     /// Finds the journal that a schedule names.
@@ -91,11 +81,6 @@ public record BackupJournals(Path configuration) {
                 .map(SavedSchedule::setup)
                 .filter(setup -> setup.folder().equals(store.location()))
                 .forEach(BackupSetup::requireFolder);
-    }
-
-    private Optional<BackupJournal> only(Predicate<ClusterTraits> wanted) {
-        var found = all(_ -> {}).stream().filter(one -> wanted.test(one.cluster())).toList();
-        return found.stream().filter(_ -> found.size() == 1).findFirst();
     }
 
     /// Returns the readable journals, and reports the others.

@@ -8,7 +8,7 @@ import java.util.Map;
 /// Tells which backups are of one cluster. Those that no single journal claims belong together only
 /// if certificate and connection name are equal: splitting a series deletes less, never more.
 public final class BackupOwners {
-    private final Map<String, ClusterTraits> clusters = new HashMap<>();
+    private final Map<String, JournalCluster> clusters = new HashMap<>();
 
     /// Reads the journals; blocks.
     public BackupOwners(BackupJournals journals) {
@@ -18,7 +18,7 @@ public final class BackupOwners {
     /// Also knows an open cluster as it is now.
     BackupOwners(BackupJournal open) {
         this(open.journals());
-        clusters.merge(open.id(), open.cluster(), ClusterTraits::updatedBy);
+        clusters.merge(open.id(), open.cluster(), JournalCluster::updatedBy);
     }
 
     /// Returns the key of a backup's cluster; an empty one if it has no readable manifest.

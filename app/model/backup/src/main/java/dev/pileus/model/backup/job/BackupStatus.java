@@ -51,11 +51,8 @@ public record BackupStatus(
     /// Returns the image with the status of its cluster. Blocks.
     public static ClusterImage inform(
             ClusterImage image, Path configuration, ClusterConnection connection) {
-        var server = image.isRead() ? image.server() : connection.server();
         return image.withObservation(
-                new BackupJournals(configuration)
-                        .of(ClusterTraits.of(connection.current(), server, image.certificates()))
-                        .status());
+                new BackupJournals(configuration).of(connection, image).status());
     }
 
     /// Returns one status for each schedule, each with its set-up.

@@ -1,13 +1,11 @@
 package dev.pileus.model.backup.job;
 
-import dev.pileus.client.Endpoint;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.Repeater;
 import dev.pileus.model.connections.ClusterConnection;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -51,18 +49,12 @@ public final class BackupWatch implements AutoCloseable {
     private void read() {
         var now = image;
         if (now.isRead()) {
-            publish(journals.of(connection.current(), now));
+            // Also keeps the registry of clusters current while the window is open.
+            publish(journals.of(connection, now));
         } else if (now.link() instanceof Link.Interrupted || !connection.isAnswered()) {
-            journals.find(connection.current()).or(this::underAddress).ifPresent(this::publish);
+            journals.find(connection.lastCluster(), connection.current().name())
+                    .ifPresent(this::publish);
         }
-    }
-
-    /// Finds the journal that a new connection has begun before it got its name.
-    private Optional<BackupJournal> underAddress() {
-        var saved = connection.current();
-        return saved.endpoints().getFirst() instanceof Endpoint.Https first
-                ? saved.pin().flatMap(pin -> journals.seenAs(first.host(), pin.hex()))
-                : Optional.empty();
     }
 
     private void publish(BackupJournal journal) {

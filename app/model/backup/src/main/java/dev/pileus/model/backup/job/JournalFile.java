@@ -45,18 +45,18 @@ record JournalFile(Path directory) {
     /// The content of `journal.json`.
     ///
     /// @param runs newest first
-    record Content(ClusterTraits cluster, List<SavedSchedule> schedules, List<RecordedRun> runs) {
+    record Content(JournalCluster cluster, List<SavedSchedule> schedules, List<RecordedRun> runs) {
         Content {
             Objects.requireNonNull(cluster, "cluster");
             schedules = List.copyOf(schedules);
             runs = List.copyOf(runs);
         }
 
-        static Content empty(ClusterTraits cluster) {
+        static Content empty(JournalCluster cluster) {
             return new Content(cluster, List.of(), List.of());
         }
 
-        Content seenAs(ClusterTraits now) {
+        Content seenAs(JournalCluster now) {
             return new Content(cluster.updatedBy(now), schedules, runs);
         }
 
@@ -117,7 +117,7 @@ record JournalFile(Path directory) {
     }
 
     /// Reads, changes and writes the content under a lock that excludes other consoles.
-    Content change(ClusterTraits cluster, UnaryOperator<Content> change) {
+    Content change(JournalCluster cluster, UnaryOperator<Content> change) {
         try (var _ =
                 json().lock(WHILE_LOCKED).orElseThrow(() -> refused("backupjob.file.locked"))) {
             var before = read().orElse(Content.empty(cluster));

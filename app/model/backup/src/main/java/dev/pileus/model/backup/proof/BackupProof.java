@@ -42,10 +42,7 @@ public record BackupProof(BackupLocation from, ProofRequest options)
                         sources.clock());
         var origin = choice.backup().requireManifest().cluster();
         var server = sources.connection().api();
-        var owner =
-                ScratchOwner.of(
-                        sources.book().directory(),
-                        image.server().environment().certificateFingerprint());
+        var owner = ScratchOwner.of(sources.book().directory(), sources.connection().cluster());
         var ways = new HashMap<String, MemberUpload>();
         var planner =
                 new TrialPlanner(

@@ -6,6 +6,7 @@ import dev.pileus.model.backup.store.BackupOmission;
 import dev.pileus.model.backup.store.StoredBackup;
 import dev.pileus.model.backup.worth.ProofResult;
 import dev.pileus.model.backup.worth.ProofResult.Tested;
+import dev.pileus.model.connections.KnownClusters;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.util.Comparator;
@@ -24,6 +25,7 @@ public record NewestCopy(
         StoredBackup backup, BackupItem item, List<ProofResult> tests, boolean missedSince) {
     /// Collects the copies of a folder, without holding backups that have none.
     public static final class Collector {
+        private final KnownClusters known;
         private final Map<Tested, List<ProofResult>> tests;
         private final Map<List<String>, NewestCopy> copies = new LinkedHashMap<>();
         private final Set<List<String>> missed = new HashSet<>();
@@ -31,8 +33,18 @@ public record NewestCopy(
         /// Starts a collection.
         ///
         /// @param results from `BackupWorth.results`
-        public Collector(List<ProofResult> results) {
-            tests = results.stream().collect(Collectors.groupingBy(ProofResult::instance));
+        public Collector(List<ProofResult> results, KnownClusters known) {
+            this.known = known;
+            tests =
+                    results.stream()
+                            .collect(
+                                    Collectors.groupingBy(
+                                            result -> acrossCertificates(result.instance())));
+        }
+
+        private Tested acrossCertificates(Tested instance) {
+            return new Tested(
+                    known.groupOf(instance.cluster()), instance.name(), instance.origin());
         }
 
         /// Adds a backup that is older than those before it.
@@ -40,7 +52,7 @@ public record NewestCopy(
             for (var item : backup.items()) {
                 if (item.kind() == BackupItem.Kind.INSTANCE
                         && !backup.manifest().orElseThrow().mayLackFiles(item)) {
-                    var instance = Tested.of(backup, item);
+                    var instance = acrossCertificates(Tested.of(backup, item));
                     var name = List.of(instance.cluster(), instance.name());
                     copies.putIfAbsent(
                             name,
@@ -60,7 +72,9 @@ public record NewestCopy(
                     .filter(omission -> omission.reason() != BackupOmission.Reason.THINNED)
                     .forEach(omission ->
                             missed.add(
-                                    List.of(manifest.cluster().certificate(), omission.subject())));
+                                    List.of(
+                                            known.groupOf(manifest.cluster().certificate()),
+                                            omission.subject())));
         }
 
         /// Returns the copies, those that failed their test first.

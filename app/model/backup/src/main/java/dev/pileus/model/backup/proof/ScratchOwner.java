@@ -5,6 +5,7 @@ import dev.pileus.base.LimitedInput;
 import dev.pileus.model.backup.store.BackupStore;
 import dev.pileus.model.backup.worth.ProofResults;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.connections.ClusterIdentity;
 import dev.pileus.model.files.WriterLock;
 import dev.pileus.model.text.Phrase;
 import java.io.IOException;
@@ -16,11 +17,13 @@ import java.util.UUID;
 /// under [#lock] each project with its ID is the leftover of an earlier run.
 ///
 /// @param configuration the console's configuration directory
-/// @param cluster the fingerprint of the cluster's certificate
+/// @param cluster the name under which the cluster's files lie there
 record ScratchOwner(Path configuration, String cluster, String id) {
     /// Reads the console's ID, or creates it.
-    static ScratchOwner of(Path configuration, String cluster) {
-        var file = configuration.resolve(ProofResults.DIRECTORY).resolve(cluster + ".owner");
+    static ScratchOwner of(Path configuration, ClusterIdentity identity) {
+        var folder = configuration.resolve(ProofResults.DIRECTORY);
+        var cluster = identity.name(name -> folder.resolve(name + ".owner"));
+        var file = folder.resolve(cluster + ".owner");
         try {
             if (Files.notExists(file)) {
                 DurableFiles.writePrivate(file, UUID.randomUUID().toString());

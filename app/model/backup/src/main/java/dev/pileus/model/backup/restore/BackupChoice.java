@@ -11,7 +11,9 @@ import dev.pileus.model.backup.store.StoredBackup;
 import dev.pileus.model.backup.worth.BackupWorth;
 import dev.pileus.model.change.Sources;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.connections.ClusterRegistry;
 import dev.pileus.model.connections.DefaultClusterName;
+import dev.pileus.model.connections.KnownClusters;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -99,12 +101,14 @@ public final class BackupChoice {
                     .map(one -> of(one, time, worth))
                     .orElseThrow(() -> new FailedException(Phrase.of("backup.unknown", from, id)));
         }
-        if (clusters(all).size() > 1) {
+        var known = new ClusterRegistry(configuration).read();
+        var clusters = clusters(all, known);
+        if (clusters.size() > 1) {
             throw new FailedException(
-                    Phrase.of("restore.choice.clusters", String.join(", ", clusters(all))));
+                    Phrase.of("restore.choice.clusters", String.join(", ", clusters)));
         }
-        if (clusters(all).isEmpty() && !clusters(candidates).isEmpty()) {
-            var others = String.join(", ", clusters(candidates));
+        if (clusters.isEmpty() && !clusters(candidates, known).isEmpty()) {
+            var others = String.join(", ", clusters(candidates, known));
             throw new FailedException(Phrase.of("restore.choice.others", from, cluster, others));
         }
         var now = time.instant();
@@ -289,14 +293,14 @@ public final class BackupChoice {
     }
 
     /// Returns the name and fingerprint of each cluster that has one of the backups.
-    private static Collection<String> clusters(List<StoredBackup> backups) {
+    private static Collection<String> clusters(List<StoredBackup> backups, KnownClusters known) {
         var clusters = new LinkedHashMap<String, String>();
         backups.stream()
                 .flatMap(one -> one.manifest().stream())
                 .map(BackupManifest::cluster)
                 .forEach(one ->
                         clusters.putIfAbsent(
-                                one.certificate(),
+                                known.groupOf(one.certificate()),
                                 one.name()
                                         + " ("
                                         + one.certificate()

@@ -8,6 +8,7 @@ import dev.pileus.model.archives.ArchiveTransfer;
 import dev.pileus.model.archives.twins.Twins;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.connections.ClusterRegistry;
 import dev.pileus.model.files.JsonFile;
 import dev.pileus.model.files.JsonFormat;
 import dev.pileus.model.files.JsonFormat.DamagedException;
@@ -43,10 +44,9 @@ record RestoreJournal(Path directory) {
     }
 
     static RestoreJournal of(Path configuration, ClusterImage image) {
+        var cluster = new ClusterRegistry(configuration).read().of(image);
         return new RestoreJournal(
-                configuration
-                        .resolve("restores")
-                        .resolve(hash(image.server().environment().certificateFingerprint())));
+                cluster.locate(name -> configuration.resolve("restores", hash(name))));
     }
 
     /// Records the intent to create an object whose name is free.

@@ -207,6 +207,10 @@ public final class BackupPlan {
         var source = survey.source(connection.connection().name());
         var staged = new StagedExports(store, api, source.certificate(), time);
         staged.clearAll();
+        // A killed run may have noted its leftovers under an earlier certificate.
+        connection.cluster().traits().certificates().stream()
+                .filter(certificate -> !certificate.equals(source.certificate()))
+                .forEach(earlier -> new StagedExports(store, api, earlier, time).clearAll());
         // Measures a shortage again, which the leftovers of a killed run may have caused.
         var layout =
                 stale || !preview.room().refused().isEmpty()

@@ -11,6 +11,7 @@ import dev.pileus.model.backup.worth.ProofResult.Tested;
 import dev.pileus.model.backup.worth.ProofResult.Verdict;
 import dev.pileus.model.backup.worth.ProofResults;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.connections.ClusterRegistry;
 import dev.pileus.model.forecast.Guest;
 import dev.pileus.model.text.Language;
 import dev.pileus.model.text.Messages;
@@ -117,7 +118,8 @@ class ProofResultsTest {
     @Test
     void marksTheCopyOfAnInstanceThatANewerBackupHasMissed() {
         var missed = new BackupOmission(BackupOmission.Reason.FAILED, "default/db", "");
-        var collector = new NewestCopy.Collector(List.of());
+        var collector =
+                new NewestCopy.Collector(List.of(), new ClusterRegistry(configuration).read());
         collector.add(
                 ProofSamples.backup(
                         day(2), List.of(missed), ProofSamples.instance(Guest.running("web"))));
@@ -138,7 +140,9 @@ class ProofResultsTest {
     }
 
     private String shown(StoredBackup newest) {
-        var collector = new NewestCopy.Collector(results().read());
+        var collector =
+                new NewestCopy.Collector(
+                        results().read(), new ClusterRegistry(configuration).read());
         collector.add(newest);
         collector.add(FIRST);
         assertThat(collector.copies()).hasSize(1);

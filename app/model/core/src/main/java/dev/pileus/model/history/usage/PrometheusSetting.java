@@ -1,9 +1,9 @@
 package dev.pileus.model.history.usage;
 
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.connections.ClusterRegistry;
 import dev.pileus.model.files.JsonFile;
 import dev.pileus.model.files.JsonFormat;
-import dev.pileus.model.history.HistoryFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -27,9 +27,8 @@ public record PrometheusSetting(String address, String job) {
     /// Returns the file with a cluster's setting. It is named as the cluster's history is, and so
     /// outlasts a change of addresses or of the certificate. Blocks.
     public static Path file(Path configuration, ClusterImage image) {
-        var history =
-                String.valueOf(new HistoryFolder(configuration).of(image).path().getFileName());
-        return configuration.resolve("prometheus").resolve(history.replace(".db", ".json"));
+        var cluster = new ClusterRegistry(configuration).read().of(image);
+        return configuration.resolve("prometheus", cluster.history() + ".json");
     }
 
     /// Reads a setting; empty if there is none.

@@ -7,7 +7,6 @@ import dev.pileus.model.health.CheckCode;
 import dev.pileus.model.health.Finding;
 import dev.pileus.model.health.HealthReport;
 import dev.pileus.model.text.Phrase;
-import dev.pileus.trust.Fingerprint;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -19,36 +18,44 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The muted findings of one cluster, in a file that the window and the command line share. A mute
 /// ends when it expires, when its finding gets worse, and when a complete check no longer finds it.
 /// Every method but [#notice] reads the file, and blocks. Thread-safe.
 public final class MuteBook {
-    private final MuteFile file;
+    private final Supplier<Path> path;
+    private volatile @Nullable MuteFile file;
     private volatile Optional<Phrase> fault = Optional.empty();
 
     public MuteBook(Path file) {
-        this.file = new MuteFile(file);
+        this(() -> file);
     }
 
-    /// Returns the store of a cluster's muted findings, in a file named after the cluster's
-    /// certificate. Reads nothing yet.
+    private MuteBook(Supplier<Path> path) {
+        this.path = path;
+    }
+
+    /// Returns the store of a cluster's muted findings. Reads nothing yet.
     ///
     /// @param configuration the console's configuration directory, which need not exist
     public static MuteBook of(Path configuration, ClusterConnection cluster) {
-        var told = cluster.server().environment().certificateFingerprint();
-        var saved = cluster.connection();
-        var name =
-                told.isEmpty()
-                        ? saved.pin()
-                                .map(Fingerprint::hex)
-                                .orElse(saved.endpoints().getFirst().toString())
-                        : told;
-        // Hashes the fingerprint, since text from the server must not become part of a path.
+        return new MuteBook(() -> cluster.cluster().locate(name -> fileOf(configuration, name)));
+    }
+
+    private static Path fileOf(Path configuration, String name) {
         var id = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
-        return new MuteBook(configuration.resolve("mutes").resolve(id + ".json"));
+        return configuration.resolve("mutes", id + ".json");
+    }
+
+    private synchronized MuteFile file() {
+        if (file == null) {
+            file = new MuteFile(path.get());
+        }
+        return file;
     }
 
     /// Moves the muted findings of a report to [HealthReport#muted], and forgets the mutes that
@@ -58,10 +65,10 @@ public final class MuteBook {
     public HealthReport apply(HealthReport report) {
         List<Mute> stored = List.of();
         try {
-            stored = file.read();
+            stored = file().read();
             var ended = ended(stored, report);
             if (!ended.isEmpty()) {
-                file.change(mutes -> mutes.stream().filter(one -> !ended.contains(one)).toList());
+                file().change(mutes -> mutes.stream().filter(one -> !ended.contains(one)).toList());
             }
             fault = Optional.empty();
         } catch (IOException failed) {
@@ -88,19 +95,22 @@ public final class MuteBook {
     /// damaged file was moved aside.
     public Optional<Phrase> notice() {
         return fault.or(() ->
-                file.setAside().map(copy -> Phrase.of("health.mutes.damaged", copy.toString())));
+                Optional.ofNullable(file)
+                        .flatMap(MuteFile::setAside)
+                        .map(copy -> Phrase.of("health.mutes.damaged", copy.toString())));
     }
 
     /// Returns the message for a failure to read or write the file of muted findings.
     public Phrase explain(IOException failure) {
         return failure instanceof JsonFormat.NewerException
-                ? Phrase.of("health.mutes.newer", file.path().toString())
-                : Phrase.of("health.mutes.failed", file.path().toString(), ErrorTexts.of(failure));
+                ? Phrase.of("health.mutes.newer", file().path().toString())
+                : Phrase.of(
+                        "health.mutes.failed", file().path().toString(), ErrorTexts.of(failure));
     }
 
     private void replace(Collection<Finding> findings, List<Mute> added) throws IOException {
         var keys = findings.stream().map(Mute.Key::of).collect(Collectors.toSet());
-        file.change(mutes ->
+        file().change(mutes ->
                 Stream.concat(
                                 mutes.stream().filter(one -> !keys.contains(one.key())),
                                 added.stream())

@@ -9,6 +9,7 @@ import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.change.Sources;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.connections.ClusterRegistry;
 import dev.pileus.model.text.Remark;
 import java.util.List;
 import java.util.Optional;
@@ -22,17 +23,18 @@ import java.util.stream.Stream;
 public record MemberArchives(BackupChoice choice, String member, boolean isOwn) {
 
     /// Reads the store; blocks. Unless the location names a cluster, it takes the backups with this
-    /// cluster's certificate. If there are none, as after a new certificate, it takes those of the
-    /// store's only cluster.
+    /// cluster's latest certificate that has any. If there are none, it takes those of the store's
+    /// only cluster.
     ///
     /// @throws FailedException if it has no such backup
     public static MemberArchives read(
             BackupLocation from, String member, Sources sources, ClusterImage image) {
-        var cluster =
+        var clusters =
                 from.cluster().isEmpty()
-                        ? image.server().environment().certificateFingerprint()
-                        : from.cluster();
-        var location = new BackupLocation(from.folder(), from.id(), cluster);
+                        ? new ClusterRegistry(sources.book().directory())
+                                .read()
+                                .certificatesOf(image)
+                        : List.of(from.cluster());
         Function<BackupLocation, BackupChoice> read =
                 where ->
                         BackupChoice.of(
@@ -40,11 +42,15 @@ public record MemberArchives(BackupChoice choice, String member, boolean isOwn) 
                                 sources.book().directory(),
                                 RestoreSelection.EVERYTHING,
                                 sources.clock());
-        try {
-            return new MemberArchives(read.apply(location), member, true);
-        } catch (FailedException none) {
-            return new MemberArchives(read.apply(from), member, false);
+        for (var cluster : clusters) {
+            try {
+                var location = new BackupLocation(from.folder(), from.id(), cluster);
+                return new MemberArchives(read.apply(location), member, true);
+            } catch (FailedException none) {
+                // Tries the certificate before it.
+            }
         }
+        return new MemberArchives(read.apply(from), member, false);
     }
 
     public Optional<DataReturn.Archive> find(DataItem item) {

@@ -7,6 +7,7 @@ import dev.pileus.base.Sha256;
 import dev.pileus.model.archives.ArchiveTransfer;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.connections.ClusterRegistry;
 import dev.pileus.model.files.JsonFile;
 import dev.pileus.model.files.JsonFormat;
 import dev.pileus.model.files.JsonFormat.DamagedException;
@@ -166,9 +167,10 @@ public record JoinJournal(Path file) {
     }
 
     private static Path folder(Path configuration, ClusterImage cluster) {
-        return configuration
-                .resolve("joins")
-                .resolve(hash(cluster.server().environment().certificateFingerprint()));
+        return new ClusterRegistry(configuration)
+                .read()
+                .of(cluster)
+                .locate(name -> configuration.resolve("joins", hash(name)));
     }
 
     private static String hash(String text) {

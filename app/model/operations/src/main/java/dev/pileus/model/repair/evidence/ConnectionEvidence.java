@@ -67,7 +67,7 @@ public final class ConnectionEvidence implements EvidenceSource {
 
     @Override
     public Roster remembered() {
-        return history.find(connection.connection())
+        return history.find(connection.lastCluster())
                 .flatMap(store -> LastMap.of(store, time))
                 .map(ConnectionEvidence::recorded)
                 .filter(roster -> !roster.members().isEmpty())

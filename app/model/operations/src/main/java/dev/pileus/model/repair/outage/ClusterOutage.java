@@ -65,7 +65,9 @@ public final class ClusterOutage {
         boolean known =
                 trouble instanceof Trouble.NoLeader
                         || connection.pin().isPresent()
-                        || new HistoryFolder(configuration).find(connection).isPresent();
+                        || new HistoryFolder(configuration)
+                                .find(connector.lastCluster(connection))
+                                .isPresent();
         return known && !forbidden ? connector.openUnanswered(connection) : opening;
     }
 }

@@ -36,8 +36,8 @@ public final class RunStore {
     }
 
     public static RunStore of(Path directory, ClusterConnection connection) {
-        return new RunStore(
-                directory.resolve(RunAccess.FOLDER), ClusterKey.of(directory, connection));
+        var folder = directory.resolve(RunAccess.FOLDER);
+        return new RunStore(folder, ClusterKey.in(folder, connection.cluster()));
     }
 
     public Path file() {
@@ -89,11 +89,8 @@ public final class RunStore {
     /// Takes the lock that entitles one console to execute the run, and fails if another console on
     /// this computer has it.
     public WriterLock lock() {
-        var lock =
-                tryLock(WHILE_LOCKED)
-                        .orElseThrow(() -> refused(Phrase.of("rollingrun.refused.locked")));
-        cluster.remember();
-        return lock;
+        return tryLock(WHILE_LOCKED)
+                .orElseThrow(() -> refused(Phrase.of("rollingrun.refused.locked")));
     }
 
     /// Returns whether a console holds the run's lock. Creates no lock file if there was never a

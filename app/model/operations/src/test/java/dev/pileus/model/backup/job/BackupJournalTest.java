@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.Json;
+import dev.pileus.client.Endpoint;
 import dev.pileus.model.backup.retention.ArchiveFixture;
 import dev.pileus.model.backup.retention.RetentionPolicy;
 import dev.pileus.model.backup.run.BackupSettings;
@@ -20,6 +21,10 @@ import dev.pileus.model.backup.store.Capture;
 import dev.pileus.model.backup.store.StoredBackup;
 import dev.pileus.model.change.DataIdentity;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.connections.ClusterRegistry;
+import dev.pileus.model.connections.IdentityChoice;
+import dev.pileus.model.connections.Route;
+import dev.pileus.model.connections.SavedConnection;
 import dev.pileus.model.forecast.Scene;
 import dev.pileus.model.forecast.Software;
 import dev.pileus.model.health.CheckCode;
@@ -49,6 +54,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// The journal, and what Health and plans say of it.
 class BackupJournalTest {
+    private static final SavedConnection PROD =
+            new SavedConnection(
+                    "prod",
+                    List.of(Endpoint.parse("https://m1:8443")),
+                    Optional.empty(),
+                    new IdentityChoice.Own(),
+                    "");
+
     @TempDir Path configuration;
     @TempDir Path folder;
     private BackupJournal journal;
@@ -108,7 +121,14 @@ class BackupJournalTest {
             recorder.confirm(open("new", "m1", "m2", "m3"));
             recorder.wrote(write(folder, 0, "web"));
         }
-        assertThat(new BackupJournals(configuration).seenAs("prod", "new")).isPresent();
+        var cluster = new ClusterRegistry(configuration).read().of(PROD, Route.ENVIRONMENT);
+        assertThat(
+                        new BackupJournals(configuration)
+                                .find(cluster, "prod")
+                                .orElseThrow()
+                                .cluster()
+                                .certificates())
+                .contains("new");
     }
 
     @Test
@@ -469,15 +489,12 @@ class BackupJournalTest {
     }
 
     private BackupJournal open(String certificate, String... members) {
-        return new BackupJournals(configuration)
-                .of(
-                        new ClusterTraits(
-                                List.of(certificate),
-                                List.of(members),
-                                "",
-                                "",
-                                List.of("prod"),
-                                List.of("prod")));
+        var scene = Scene.of(Software.INCUS_NEWEST, members);
+        Stream.of(members).forEach(member -> scene.certificate("server", member));
+        var cluster =
+                new ClusterRegistry(configuration)
+                        .register(PROD, scene.imageWithCertificate(certificate));
+        return new BackupJournals(configuration).of(cluster, "prod", "m1");
     }
 
     private StoredBackup record(StoredBackup backup, boolean scheduled) {
