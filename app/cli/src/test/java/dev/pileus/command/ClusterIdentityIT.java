@@ -139,7 +139,8 @@ class ClusterIdentityIT {
                                 "restore",
                                 "--from=" + home.resolve("nas"),
                                 "--dry-run",
-                                "--instance=web", "--name=web2"))
+                                "--instance=web",
+                                "--name=web2"))
                 .contains("web");
     }
 
@@ -159,7 +160,7 @@ class ClusterIdentityIT {
         connect(cluster, token.strip());
         var restricted = identify(saved());
         var admin = identify(socket(cluster, "m1"));
-        
+
         assertThat(admin.id()).isEqualTo(restricted.id());
         assertThat(admin.history()).isNotEqualTo(restricted.history());
         replaceWithTheStockClient(cluster);
