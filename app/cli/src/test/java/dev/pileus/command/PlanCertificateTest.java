@@ -1,5 +1,7 @@
 package dev.pileus.command;
 
+import java.util.Objects;
+import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.trust.IdentityFiles;
@@ -28,6 +30,21 @@ class PlanCertificateTest {
         assertThat(mixed.err()).contains("do not belong together", "other.key");
         assertThat(swapped.err())
                 .contains("cluster.key: holds no PEM certificate, but a private key");
+    }
+
+    @Test
+    void namesAnUnusableKeyTypeAndTheUsableOnes() throws IOException {
+        var certificate = directory.resolve("secp256k1.crt");
+        try (var content = getClass().getResourceAsStream("secp256k1.crt")) {
+            Files.copy(Objects.requireNonNull(content), certificate);
+        }
+
+        var result = plan(certificate, pair("cluster").key(), "-");
+
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(result.err())
+                .contains("cannot use a key of the type EC secp256k1", "P-384", "Ed25519")
+                .doesNotContain("belong together");
     }
 
     @Test

@@ -53,6 +53,21 @@ public abstract sealed class IdentityException extends IOException {
         }
     }
 
+    /// The certificate has a key of a type that servers cannot use; see [KeyTypes].
+    public static final class UnusableKey extends IdentityException {
+        private final String type;
+
+        UnusableKey(Path file, String type) {
+            super(file, "has a key of the unusable type " + type, null);
+            this.type = type;
+        }
+
+        /// Returns the algorithm, with its curve or size.
+        public String type() {
+            return type;
+        }
+    }
+
     /// The private key belongs to another certificate.
     public static final class Mismatched extends IdentityException {
         Mismatched(Path file, Throwable cause) {

@@ -36,12 +36,21 @@ public record IdentityFiles(Path certificate, Path key) {
     ///
     /// @throws IdentityException with a subclass for each reason why the pair cannot be used
     public ClientIdentity load() throws IdentityException {
-        return pair(PemCertificates.read(certificate), PrivateKeyFile.read(key, null));
+        return pair(chain(), PrivateKeyFile.read(key, null));
     }
 
     /// Reads both files like [#load()], decrypting the key in memory if it is protected.
     public ClientIdentity load(char[] passphrase) throws IdentityException {
-        return pair(PemCertificates.read(certificate), PrivateKeyFile.read(key, passphrase));
+        return pair(chain(), PrivateKeyFile.read(key, passphrase));
+    }
+
+    private List<X509Certificate> chain() throws IdentityException {
+        var chain = PemCertificates.read(certificate);
+        var unusable = KeyTypes.unusable(chain.getFirst());
+        if (unusable.isPresent()) {
+            throw new IdentityException.UnusableKey(certificate, unusable.get());
+        }
+        return chain;
     }
 
     private ClientIdentity pair(List<X509Certificate> chain, PrivateKey privateKey)

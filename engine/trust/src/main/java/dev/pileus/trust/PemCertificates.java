@@ -30,6 +30,8 @@ public final class PemCertificates {
         var content = SmallFile.read(file);
         try {
             return PemText.isDer(content) ? List.of(decode(content)) : parse(PemText.of(content));
+        } catch (KeyTypes.UnusableException e) {
+            throw new IdentityException.UnusableKey(file, e.type());
         } catch (CertificateException e) {
             throw new IdentityException.Malformed(file, problem(content), e);
         }
@@ -90,7 +92,12 @@ public final class PemCertificates {
 
     private static X509Certificate decode(byte[] content) throws CertificateException {
         var der = new ByteArrayInputStream(content);
-        return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(der);
+        try {
+            return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(der);
+        } catch (CertificateException e) {
+            var type = KeyTypes.unusable(content);
+            throw type.isPresent() ? new KeyTypes.UnusableException(type.get(), e) : e;
+        }
     }
 
     /// Reads user-supplied text files with a size limit, since a path may name any file.

@@ -299,7 +299,7 @@ final class RemoteFinder {
         private static Optional<X509Certificate> read(Path file, Consumer<ConfigProblem> problems) {
             try {
                 return Optional.of(PemCertificates.read(file).getFirst());
-            } catch (IdentityException.Malformed e) {
+            } catch (IdentityException.Malformed | IdentityException.UnusableKey e) {
                 problems.accept(new ConfigProblem.Malformed(file, text(e)));
             } catch (IdentityException e) {
                 problems.accept(new ConfigProblem.Unreadable(file, text(e)));

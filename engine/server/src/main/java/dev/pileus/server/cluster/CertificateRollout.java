@@ -1,5 +1,6 @@
 package dev.pileus.server.cluster;
 
+import dev.pileus.trust.KeyTypes;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Cluster.ClusterCertificateUpdate;
@@ -122,6 +123,11 @@ public final class CertificateRollout {
     private static ClientIdentity checked(ClusterCertificateUpdate wanted) {
         var pem = new IdentityPem(wanted.clusterCertificate(), wanted.clusterCertificateKey());
         require(pem::chain, "Certificate must be base64 encoded PEM certificate");
+        var unusable = KeyTypes.unusable(pem.chain().getFirst());
+        if (unusable.isPresent()) {
+            throw new ApiException(
+                    400, "Unusable key type %s: use %s".formatted(unusable.get(), KeyTypes.USABLE));
+        }
         require(pem::privateKey, "Private key must be base64 encoded PEM key");
         require(pem::identity, "tls: private key does not match public key");
         return pem.identity();

@@ -169,6 +169,7 @@ final class ConnectErrors {
             case IdentityException.PassphraseProtected _, IdentityException.WrongPassphrase _ ->
                     "key.passphrase";
             case IdentityException.Mismatched _ -> "key.mismatched";
+            case IdentityException.UnusableKey _ -> "key.type";
             case IdentityException.Malformed _ -> "key.malformed";
             default -> "key.unreadable";
         };

@@ -50,6 +50,12 @@ public record ClusterCertificateRequest(String fingerprint, Optional<IdentityFil
 
     /// Returns why a pair cannot be used, and what to do about it.
     public static Remark explain(IdentityException failure) {
+        if (failure instanceof IdentityException.UnusableKey key) {
+            return new Remark(
+                    Tone.DANGER,
+                    Phrase.of("certificate.fail.keyType", key.type()),
+                    Phrase.of("certificate.fail.keyType.advice"));
+        }
         var key =
                 switch (failure) {
                     case IdentityException.PassphraseProtected _ -> "certificate.fail.passphrase";
