@@ -6,7 +6,7 @@ if not exist "%PILEUS_HOME%lib\console.options" goto incomplete
 
 set "PILEUS_OPTIONS=console"
 set "PILEUS_MAIN=dev.pileus.desktop.ConsoleMain"
-for %%C in (check diagnose plan apply maintain backup copy history login logout completion) do if "%~1"=="%%C" set "PILEUS_OPTIONS=command"
+for %%C in (check diagnose plan apply maintain backup copy history login logout accept-certificate completion) do if "%~1"=="%%C" set "PILEUS_OPTIONS=command"
 if "%PILEUS_OPTIONS%"=="command" set "PILEUS_MAIN=dev.pileus.command.CommandMain"
 for %%C in (apply backup copy) do if "%~1"=="%%C" set "PILEUS_OPTIONS=transfer"
 

@@ -26,6 +26,7 @@ final class Subcommands {
                     new Entry("history", HistoryCommand::new),
                     new Entry("login", LoginCommand::new),
                     new Entry("logout", LogoutCommand::new),
+                    new Entry("accept-certificate", AcceptCertificateCommand::new),
                     new Entry("completion", CompletionCommand::new));
 
     private Subcommands() {}

@@ -12,6 +12,7 @@ import dev.pileus.desktop.change.PlanService;
 import dev.pileus.desktop.cluster.ShownCluster;
 import dev.pileus.desktop.cluster.figures.FigureTabs;
 import dev.pileus.desktop.connections.marks.MarkActions;
+import dev.pileus.desktop.connections.wizard.AcceptCertificateWorkflow;
 import dev.pileus.desktop.connections.wizard.ConnectServices;
 import dev.pileus.desktop.connections.wizard.LoginActions;
 import dev.pileus.desktop.context.ClusterContext;
@@ -181,6 +182,7 @@ final class OpenCluster implements AutoCloseable {
         cancelling.offer(() -> shown.image().get().operations());
         joins.offer();
         new LoginActions(context, services.connector(), live::refresh).offer();
+        AcceptCertificateWorkflow.offer(context, services, live::refresh);
         new MarkActions(context, services).offer();
         new PlanFileActions(context, services).offer();
         RepairActions.offer(context, services.book().directory(), services.time());

@@ -12,6 +12,7 @@ import dev.pileus.testkit.RealIncus;
 import dev.pileus.testkit.RealPileus;
 import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.IdentityFiles;
+import dev.pileus.trust.PemCertificates;
 import dev.pileus.trust.ServerCertificates;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -76,6 +77,18 @@ class CertificateIT {
             window.click("#wizard-next");
             window.awaitSaid("All members present the new certificate.");
             window.photograph("certificate-done-" + product);
+            window.awaitSaid(cluster.fingerprint());
+            window.type("#certificate-save-file", mixed.key().toString());
+            window.click("#certificate-save");
+            window.awaitSaid("This file exists.");
+            var passedOn = directory.resolve("passed-on.crt");
+            window.type("#certificate-save-file", passedOn.toString());
+            window.click("#certificate-save");
+            window.awaitSaid("The certificate is saved as");
+            window.photographInAllLooks("certificate-pass-on");
+            assertThat(PemCertificates.read(passedOn))
+                    .containsExactly(cluster.clusterCertificate());
+            assertThat(passedOn).content().doesNotContain("PRIVATE KEY");
             assertThat(stock.members().exitCode()).isNotZero();
             window.click("#certificate-repin-" + StockHome.REMOTE);
             assertThat(stock.members().output()).contains("m1", "m2", "m3");

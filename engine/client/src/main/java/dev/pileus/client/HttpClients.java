@@ -65,7 +65,8 @@ final class HttpClients implements AutoCloseable {
     private final ServerTrust trust;
     private final ClientRoute route;
     private final AtomicBoolean released = new AtomicBoolean();
-    private final OkHttpClient network;
+    private volatile OkHttpClient network;
+    private final Set<X509Certificate> refused = ConcurrentHashMap.newKeySet();
     private final Map<Endpoint, OkHttpClient> routed = new ConcurrentHashMap<>();
     private final Set<EventStream> streams = ConcurrentHashMap.newKeySet();
     private final Map<Endpoint.Unix, OkHttpClient> sockets = new ConcurrentHashMap<>();
@@ -83,11 +84,7 @@ final class HttpClients implements AutoCloseable {
         var builder =
                 new OkHttpClient.Builder()
                         .dispatcher(dispatcher)
-                        .connectionPool(
-                                new ConnectionPool(
-                                        IDLE_CONNECTIONS,
-                                        IDLE_TIME.toMillis(),
-                                        TimeUnit.MILLISECONDS))
+                        .connectionPool(newPool())
                         .protocols(List.of(Protocol.HTTP_1_1))
                         .connectionSpecs(List.of(TLS, ConnectionSpec.CLEARTEXT))
                         .followRedirects(false)
@@ -100,11 +97,15 @@ final class HttpClients implements AutoCloseable {
         this.network = secured(builder, trust, identity).build();
     }
 
+    private static ConnectionPool newPool() {
+        return new ConnectionPool(IDLE_CONNECTIONS, IDLE_TIME.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
     ClientRoute route() {
         return route;
     }
 
-    OkHttpClient client(Endpoint endpoint) {
+    synchronized OkHttpClient client(Endpoint endpoint) {
         if (route.carries(endpoint)) {
             return routed.computeIfAbsent(endpoint, _ -> route.configure(network, endpoint));
         }
@@ -117,6 +118,16 @@ final class HttpClients implements AutoCloseable {
     /// Closes the idle pooled connections, so that the next requests open new ones.
     void forgetIdleConnections() {
         network.connectionPool().evictAll();
+    }
+
+    /// Stops reusing the present connections, including those that are busy. Running requests and
+    /// streams continue.
+    synchronized void retireConnections() {
+        var retired = network.connectionPool();
+        network = network.newBuilder().connectionPool(newPool()).build();
+        routed.clear();
+        sockets.clear();
+        retired.evictAll();
     }
 
     /// Returns a client that opens a new connection per request, for requests that must not be sent
@@ -256,9 +267,17 @@ final class HttpClients implements AutoCloseable {
                                 && endpoint instanceof Endpoint.Https https
                         ? misnamed.get(https.host())
                         : null;
-        return presented == null
-                ? Faults.explain(fault, endpoint, progress)
-                : new Failure.UntrustedServer(presented, trust.pin());
+        var failure =
+                presented == null
+                        ? Faults.explain(fault, endpoint, progress)
+                        : new Failure.UntrustedServer(presented, trust.pin());
+        // Connections from before a replacement keep working, so that requests would succeed and
+        // fail in turn. Acts once per certificate, since a single member may present a wrong one.
+        if (failure instanceof Failure.UntrustedServer(var certificate, _)
+                && refused.add(certificate)) {
+            retireConnections();
+        }
+        return failure;
     }
 
     private Response prepare(Interceptor.Chain chain) throws IOException {

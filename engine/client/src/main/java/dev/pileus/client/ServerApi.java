@@ -29,6 +29,12 @@ public sealed class ServerApi permits ServerClient {
         return new ServerApi(calls.only(endpoint));
     }
 
+    /// Makes the following requests open new connections, and thus verify the certificate that the
+    /// server presents now.
+    public final void reconnect() {
+        calls.transport().wire().retireConnections();
+    }
+
     /// Returns the endpoints in the order in which the next request tries them.
     public final List<Endpoint> endpoints() {
         return calls.transport().addresses().inOrder();

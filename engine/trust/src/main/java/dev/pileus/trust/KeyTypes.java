@@ -32,9 +32,12 @@ public final class KeyTypes {
 
     private static final Map<ASN1ObjectIdentifier, String> NAMES =
             Map.of(
-                    new ASN1ObjectIdentifier("1.3.101.113"), "Ed448",
-                    PKCSObjectIdentifiers.id_RSASSA_PSS, "RSA-PSS",
-                    X9ObjectIdentifiers.id_dsa, "DSA");
+                    new ASN1ObjectIdentifier("1.3.101.113"),
+                    "Ed448",
+                    PKCSObjectIdentifiers.id_RSASSA_PSS,
+                    "RSA-PSS",
+                    X9ObjectIdentifiers.id_dsa,
+                    "DSA");
 
     private static final ASN1ObjectIdentifier ED25519 = new ASN1ObjectIdentifier("1.3.101.112");
 

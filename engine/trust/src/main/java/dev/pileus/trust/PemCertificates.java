@@ -93,7 +93,8 @@ public final class PemCertificates {
     private static X509Certificate decode(byte[] content) throws CertificateException {
         var der = new ByteArrayInputStream(content);
         try {
-            return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(der);
+            return (X509Certificate)
+                    CertificateFactory.getInstance("X.509").generateCertificate(der);
         } catch (CertificateException e) {
             var type = KeyTypes.unusable(content);
             throw type.isPresent() ? new KeyTypes.UnusableException(type.get(), e) : e;

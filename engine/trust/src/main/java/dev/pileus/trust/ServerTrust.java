@@ -84,6 +84,11 @@ public sealed interface ServerTrust {
             expected = Set.copyOf(fingerprints);
         }
 
+        /// Accepts the certificates of this authority too, in place of those of another.
+        public void trust(Authority other) {
+            authority = Optional.of(other);
+        }
+
         /// Accepts only the pinned certificates from the next handshake on.
         public void dropAuthority() {
             authority = Optional.empty();

@@ -45,6 +45,9 @@ public final class ClusterStatus {
     /// Id of the action that replaces the cluster certificate.
     public static final String REPLACE_CERTIFICATE = "cluster.certificate";
 
+    /// Id of the action that compares and accepts a certificate that was replaced from elsewhere.
+    public static final String ACCEPT_CERTIFICATE = "connect.accept";
+
     private final Shell shell;
     private final InstantSource time;
     private final ExpiryNotice expiry;
@@ -167,6 +170,11 @@ public final class ClusterStatus {
                                 Phrase.of("ownwork.run.linkLost", loss, run.headline(lost.since())))
                         .orElse(loss);
         var choices = new ArrayList<WindowNotice.Choice>(inDatabase ? diagnosis() : List.of());
+        if (lost.trouble() instanceof Trouble.UnknownCertificate) {
+            WindowNotice.Choice.of(shell.actions(), ACCEPT_CERTIFICATE)
+                    .map(this::keepingNotice)
+                    .ifPresent(choices::add);
+        }
         choices.add(WindowNotice.Choice.details(() -> showDetails(brief, lost.trouble())));
         return new WindowNotice(Tone.DANGER, text, choices);
     }
@@ -174,8 +182,22 @@ public final class ClusterStatus {
     /// Shows the full error behind a lost connection. Also restores the "connection lost" notice,
     /// which a click on its Details button dismisses.
     private void showDetails(Phrase title, Trouble cause) {
-        notice.filter(shown -> !shell.notices().contains(shown)).ifPresent(shell.notices()::add);
+        restoreNotice();
         shell.explain(new Problem(title, cause.words(), List.of(), Optional.empty()));
+    }
+
+    /// Returns a choice after which the notice stays, since the user may cancel its dialog.
+    private WindowNotice.Choice keepingNotice(WindowNotice.Choice choice) {
+        return new WindowNotice.Choice(
+                choice.title(),
+                () -> {
+                    restoreNotice();
+                    choice.run().run();
+                });
+    }
+
+    private void restoreNotice() {
+        notice.filter(shown -> !shell.notices().contains(shown)).ifPresent(shell.notices()::add);
     }
 
     private List<WindowNotice.Choice> diagnosis() {

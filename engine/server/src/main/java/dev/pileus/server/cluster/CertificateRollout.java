@@ -1,6 +1,5 @@
 package dev.pileus.server.cluster;
 
-import dev.pileus.trust.KeyTypes;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.api.ApiException;
 import dev.pileus.api.Cluster.ClusterCertificateUpdate;
@@ -18,6 +17,7 @@ import dev.pileus.server.peers.ClusterPeers;
 import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.IdentityPem;
+import dev.pileus.trust.KeyTypes;
 
 /// Replaces the cluster certificate in three phases that every member confirms: also accept the new
 /// one, present it, accept only it. Members therefore never reject each other. They pin the

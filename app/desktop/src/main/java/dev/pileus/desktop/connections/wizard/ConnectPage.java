@@ -34,7 +34,8 @@ sealed interface ConnectPage {
                     case Choose _, Unlock _ -> "choose";
                     case Reach _ -> "reach";
                     case Compare _ -> "compare";
-                    case Mismatch _, Login _ -> "";
+                    case Mismatch mismatch -> mismatch.canBeAccepted() ? "accept" : "";
+                    case Login _ -> "";
                     case Trust _ ->
                             inputs.introduction.get() == ConnectInputs.Introduction.BY_HAND
                                     ? "check"
@@ -63,14 +64,18 @@ sealed interface ConnectPage {
         }
     }
 
-    /// Reports an unexpected certificate: the wrong server, or a replaced certificate. The wizard
-    /// cannot advance from here.
+    /// Reports an unexpected certificate: the wrong server, or a replaced certificate. A replaced
+    /// one is accepted only if the user pastes its fingerprint.
     record Mismatch(
             SavedConnection connection,
             Fingerprint expected,
             Fingerprint presented,
             Expectation expectation)
             implements ConnectPage {
+        boolean canBeAccepted() {
+            return expectation == Expectation.PIN;
+        }
+
         static Mismatch of(Opening.CertificateChanged changed) {
             return new Mismatch(
                     changed.connection(),

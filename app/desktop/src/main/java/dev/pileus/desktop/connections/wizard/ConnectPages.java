@@ -42,9 +42,11 @@ final class ConnectPages {
             case ConnectPage.Reach(var connection) -> reach(connection);
             case ConnectPage.Unlock unlock -> unlock(unlock);
             case ConnectPage.Compare compare ->
-                    new FingerprintPages(workflow, messages, lifetime).compare(compare);
+                    new FingerprintPages(workflow.inputs().expected, messages, lifetime)
+                            .compare(compare);
             case ConnectPage.Mismatch mismatch ->
-                    new FingerprintPages(workflow, messages, lifetime).mismatch(mismatch);
+                    new FingerprintPages(workflow.inputs().expected, messages, lifetime)
+                            .mismatch(mismatch);
             case ConnectPage.Trust trust -> new TrustPage(workflow, messages, lifetime).open(trust);
             case ConnectPage.Login(var signOn) -> signOn.open(messages, lifetime);
             case ConnectPage.Name name -> name(name);

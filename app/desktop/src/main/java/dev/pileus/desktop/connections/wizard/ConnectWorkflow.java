@@ -7,6 +7,7 @@ import dev.pileus.desktop.connections.wizard.ConnectInputs.Comparison;
 import dev.pileus.desktop.connections.wizard.ConnectInputs.Introduction;
 import dev.pileus.desktop.wizards.WizardWorkflow;
 import dev.pileus.desktop.wizards.WizardWorkflow.WizardError;
+import dev.pileus.model.connections.CertificateAcceptance;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.ConnectionNames;
 import dev.pileus.model.connections.Connector;
@@ -20,6 +21,7 @@ import dev.pileus.model.connections.Target;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.IdentityException;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -122,7 +124,11 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
             case ConnectPage.Reach _ -> inputs.route.isComplete();
             case ConnectPage.Unlock _ -> !inputs.passphrase.get().isEmpty();
             case ConnectPage.Compare compare -> comparison(compare).allowsToGoOn();
-            case ConnectPage.Mismatch _, ConnectPage.Login _ -> false;
+            case ConnectPage.Mismatch mismatch ->
+                    mismatch.canBeAccepted()
+                            && Comparison.of(inputs.expected.get(), mismatch.presented())
+                                    == Comparison.SAME;
+            case ConnectPage.Login _ -> false;
             case ConnectPage.Trust _ -> inputs.hasTrustInput();
             case ConnectPage.Name name -> !inputs.name.get().isBlank() && nameFault(name).isEmpty();
         };
@@ -136,7 +142,8 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
             case ConnectPage.Unlock unlock -> unlock(unlock.connection());
             case ConnectPage.Compare compare ->
                     open(compare.connection().pinned(compare.fingerprint()));
-            case ConnectPage.Mismatch _, ConnectPage.Login _ -> back();
+            case ConnectPage.Mismatch mismatch -> accept(mismatch);
+            case ConnectPage.Login _ -> back();
             case ConnectPage.Trust trust -> hasTrustInput(trust.connection());
             case ConnectPage.Name(var cluster) -> save(cluster);
         }
@@ -149,7 +156,7 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
 
     @Override
     protected WizardError explain(ConnectPage page, Throwable failure) {
-        return page instanceof ConnectPage.Name
+        return page instanceof ConnectPage.Name || failure instanceof IOException
                 ? ConnectErrors.unsaved(failure)
                 : super.explain(page, failure);
     }
@@ -222,6 +229,17 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
 
     private void open(SavedConnection connection) {
         reach(connection, connector -> connector.open(connection));
+    }
+
+    private void accept(ConnectPage.Mismatch page) {
+        var acceptance =
+                new CertificateAcceptance(
+                        services.book(), services.connector(inputs.chosenRoute()));
+        newAttempt();
+        await(
+                Phrase.of("connect.wait.save"),
+                () -> acceptance.accept(page.connection(), page.presented()),
+                this::open);
     }
 
     /// Decrypts the client's private key with the entered passphrase, then tries to connect again.
@@ -370,12 +388,15 @@ final class ConnectWorkflow extends WizardWorkflow<ConnectPage> {
     }
 
     /// Asks for a name for the opened connection. Finishes at once instead if the connection was
-    /// chosen outside the wizard and opened unchanged, or if its cluster is down.
+    /// chosen outside the wizard and opened as it is saved, or if its cluster is down.
     private void opened(ClusterConnection cluster) {
         var connection = cluster.connection();
+        boolean known =
+                firstPage().equals(new ConnectPage.Reach(connection))
+                        || (firstPage() instanceof ConnectPage.Reach
+                                && services.book().connections().contains(connection));
         if (!cluster.isAnswered()
-                || (firstPage().equals(new ConnectPage.Reach(connection))
-                        && cluster.route().equals(services.connector().route(connection)))) {
+                || (known && cluster.route().equals(services.connector().route(connection)))) {
             handOver(new Result(cluster, connection));
             return;
         }

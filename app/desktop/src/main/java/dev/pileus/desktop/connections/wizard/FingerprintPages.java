@@ -14,19 +14,21 @@ import dev.pileus.model.text.Tone;
 import dev.pileus.trust.Fingerprint;
 import java.util.List;
 import java.util.Optional;
+import javafx.beans.property.StringProperty;
 import javafx.scene.Node;
 import javafx.scene.layout.VBox;
 
 /// Draws the pages on which the user checks the server's certificate.
 final class FingerprintPages {
-    private final ConnectWorkflow workflow;
-    private final ConnectInputs inputs;
+    private final StringProperty pasted;
     private final Messages messages;
     private final Lifetime lifetime;
 
-    FingerprintPages(ConnectWorkflow workflow, Messages messages, Lifetime lifetime) {
-        this.workflow = workflow;
-        this.inputs = workflow.inputs();
+    /// Creates the pages.
+    ///
+    /// @param pasted the fingerprint that the user has from another source
+    FingerprintPages(StringProperty pasted, Messages messages, Lifetime lifetime) {
+        this.pasted = pasted;
         this.messages = messages;
         this.lifetime = lifetime;
     }
@@ -50,23 +52,27 @@ final class FingerprintPages {
                                                 page.presented().getNotAfter().toInstant()))));
         var certificate = new VBox(10, fingerprint, facts);
         certificate.getStyleClass().add("command-box");
-        return new Form(messages, lifetime)
-                .heading(
-                        Phrase.of("connect.compare"),
-                        Phrase.of(
-                                "connect.compare.hint",
-                                ConnectionNames.addressOf(page.connection())))
-                .add(certificate)
-                .section(Phrase.of("connect.compare.where"))
-                .command("incus info | grep certificate_fingerprint")
-                .command("lxc info | grep certificate_fingerprint")
-                .section(Phrase.of("connect.compare.expected"))
-                .code("connect-expected", inputs.expected, Phrase.of("connect.compare.prompt"))
+        var form =
+                new Form(messages, lifetime)
+                        .heading(
+                                Phrase.of("connect.compare"),
+                                Phrase.of(
+                                        "connect.compare.hint",
+                                        ConnectionNames.addressOf(page.connection())))
+                        .add(certificate)
+                        .section(Phrase.of("connect.compare.where"))
+                        .command("incus info | grep certificate_fingerprint")
+                        .command("lxc info | grep certificate_fingerprint")
+                        .section(Phrase.of("connect.compare.expected"));
+        return withComparison(form, page.fingerprint()).node();
+    }
+
+    private Form withComparison(Form form, Fingerprint presented) {
+        return form.code("connect-expected", pasted, Phrase.of("connect.compare.prompt"))
                 .changing(
                         "connect-verdict",
-                        () -> verdict(workflow.comparison(page)),
-                        inputs.expected)
-                .node();
+                        () -> verdict(Comparison.of(pasted.get(), presented)),
+                        pasted);
     }
 
     private Optional<Node> verdict(Comparison comparison) {
@@ -84,18 +90,43 @@ final class FingerprintPages {
     }
 
     Node mismatch(ConnectPage.Mismatch page) {
-        var kind = ConnectPages.word(page.expectation());
+        if (page.canBeAccepted()) {
+            return changed(
+                    page.connection().name(), Optional.of(page.expected()), page.presented());
+        }
         return new Form(messages, lifetime)
                 .id("connect-mismatch")
                 .verdict(
                         Tone.DANGER,
                         Phrase.of("connect.mismatch", ConnectionNames.addressOf(page.connection())),
-                        Phrase.of("connect.mismatch." + kind))
-                .section(Phrase.of("connect.mismatch.expected." + kind))
+                        Phrase.of("connect.mismatch.token"))
+                .section(Phrase.of("connect.mismatch.expected.token"))
                 .add(fingerprint("connect-mismatch-expected", page.expected()))
                 .section(Phrase.of("connect.mismatch.presented"))
                 .add(fingerprint("connect-mismatch-presented", page.presented(), "wrong"))
-                .explanation(Phrase.of("connect.mismatch.advice." + kind))
+                .explanation(Phrase.of("connect.mismatch.advice.token"))
+                .node();
+    }
+
+    /// Draws the page on which the user compares a certificate that differs from the known one.
+    ///
+    /// @param pinned empty if only an authority has vouched for the former certificate
+    Node changed(String cluster, Optional<Fingerprint> pinned, Fingerprint presented) {
+        var form =
+                new Form(messages, lifetime)
+                        .id("connect-mismatch")
+                        .verdict(
+                                Tone.DANGER,
+                                Phrase.of("opening.brief.certificate", cluster),
+                                Phrase.of("connect.mismatch.pin"))
+                        .section(Phrase.of("connect.mismatch.presented"))
+                        .add(fingerprint("connect-mismatch-presented", presented));
+        pinned.ifPresent(pin -> form.note(Phrase.of("connect.mismatch.former", pin.shortForm())));
+        form.section(Phrase.of("connect.mismatch.paste"));
+        return withComparison(form, presented)
+                .note(Phrase.of("connect.mismatch.advice.pin"))
+                .command("incus info | grep certificate_fingerprint")
+                .command("lxc info | grep certificate_fingerprint")
                 .node();
     }
 

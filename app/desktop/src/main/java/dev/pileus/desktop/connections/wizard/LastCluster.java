@@ -111,6 +111,8 @@ public final class LastCluster {
         switch (opening) {
             case Opening.Opened(var cluster) ->
                     connections.opened(new ConnectWorkflow.Result(cluster, connection));
+            case Opening.CertificateChanged _, Opening.CertificateUnknown _ ->
+                    connections.switchTo(connection);
             case Opening.IdentityUnusable unusable when unusable.needsPassphrase() ->
                     connections.switchTo(connection);
             case Opening.Failed failed

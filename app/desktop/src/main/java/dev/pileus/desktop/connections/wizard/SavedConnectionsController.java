@@ -119,7 +119,7 @@ final class SavedConnectionsController {
         remove.setMinWidth(Button.USE_PREF_SIZE);
         remove.setOnAction(_ -> {
             remove.setText(messages.text("connect.book.reallyRemove"));
-            remove.getStyleClass().add("danger");
+            remove.getStyleClass().add("dangerous");
             remove.setOnAction(_ -> remove(connection));
         });
         return remove;

@@ -232,6 +232,7 @@ final class CertificatePages {
         } else {
             verdict(form, Tone.OK, "done");
         }
+        passOn(form, page.next());
         form.section(Phrase.of("certificate.members"))
                 .add(
                         CheckList.of(
@@ -251,6 +252,28 @@ final class CertificatePages {
             page.remotes().forEach(remote -> form.add(remote(remote, page.next().certificate())));
         }
         return form.node();
+    }
+
+    /// Adds what other clients need: the fingerprint to copy, and the certificate to save.
+    private void passOn(Form form, ClientIdentity next) {
+        var save =
+                Widgets.button(
+                        "certificate-save",
+                        messages.text("certificate.save"),
+                        () -> workflow.save(next.chain()));
+        lifetime.follow(workflow.savedFile, file -> save.setDisable(file.isBlank()));
+        save.setMinWidth(Button.USE_PREF_SIZE);
+        var file = form().newFile("certificate-save-file", workflow.savedFile).node();
+        HBox.setHgrow(file, Priority.ALWAYS);
+        form.section(Phrase.of("certificate.passOn"))
+                .command(next.fingerprint().hex())
+                .note(Phrase.of("certificate.passOn.note"))
+                .section(Phrase.of("certificate.save.file"))
+                .add(Widgets.row(8, file, save))
+                .changing(
+                        "certificate-saved",
+                        () -> workflow.saveResult.get().map(note -> Form.remark(messages, note)),
+                        workflow.saveResult);
     }
 
     private static void verdict(Form form, Tone tone, String word) {

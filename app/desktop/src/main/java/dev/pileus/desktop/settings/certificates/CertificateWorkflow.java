@@ -6,10 +6,12 @@ import dev.pileus.client.remotes.Remote;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.connections.wizard.ConnectServices;
 import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.wizards.Note;
 import dev.pileus.desktop.wizards.WizardWorkflow;
 import dev.pileus.desktop.wizards.WizardWorkflow.WizardError;
 import dev.pileus.model.archives.TypedPath;
 import dev.pileus.model.change.Consent;
+import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlannedChange;
@@ -27,14 +29,18 @@ import dev.pileus.model.settings.certificates.CertificateReplacement.Presented;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
 import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.IdentityException;
 import dev.pileus.trust.IdentityFiles;
 import dev.pileus.trust.PemCertificates;
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -67,6 +73,8 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
     final ObjectProperty<Way> way = new SimpleObjectProperty<>(Way.NEW);
     final StringProperty certificateFile = new SimpleStringProperty("");
     final StringProperty keyFile = new SimpleStringProperty("");
+    final StringProperty savedFile = new SimpleStringProperty("");
+    final ObjectProperty<Optional<Note>> saveResult = new SimpleObjectProperty<>(Optional.empty());
 
     sealed interface Page {
         record Choose() implements Page {}
@@ -290,6 +298,29 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
                     return new Page.Done(next, presented, remotesThatExpect(before), unsaved);
                 },
                 this::show);
+    }
+
+    /// Writes the certificate without its key. Refuses an existing file, which might be that key.
+    void save(List<X509Certificate> chain) {
+        var typed = savedFile.get();
+        look(
+                "save the certificate",
+                () ->
+                        Files.writeString(
+                                path(typed),
+                                PemCertificates.text(chain),
+                                StandardOpenOption.CREATE_NEW),
+                file -> tell(Tone.OK, Phrase.of("certificate.saved", file.toString())),
+                failure ->
+                        tell(
+                                Tone.DANGER,
+                                failure instanceof FileAlreadyExistsException
+                                        ? Phrase.of("certificate.save.exists")
+                                        : ErrorTexts.of(failure)));
+    }
+
+    private void tell(Tone tone, Phrase text) {
+        saveResult.set(Optional.of(new Note(tone, text)));
     }
 
     /// Pins the new certificate in the saved connections.

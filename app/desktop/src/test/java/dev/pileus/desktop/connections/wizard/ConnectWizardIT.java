@@ -173,8 +173,10 @@ class ConnectWizardIT {
             window.awaitShown("#connect-mismatch");
             assertThat(window.text("#connect-mismatch-presented").replaceAll("\\s", ""))
                     .isEqualTo(cluster.fingerprint());
-            assertThat(window.shows("#wizard-next")).isFalse();
+            assertThat(window.canGoOn()).isFalse();
             window.photograph("mismatch");
+            window.type("#connect-expected", "ab".repeat(32));
+            assertThat(window.canGoOn()).isFalse();
         }
 
         @Test

@@ -170,6 +170,22 @@ public final class ClusterConnection implements AutoCloseable {
         return false;
     }
 
+    /// Accepts this certificate and those of the authority, and no others, from the next request
+    /// on. [Authority#SYSTEM] stands for no authority. The login is kept.
+    void trust(Fingerprint pin, Authority authority) {
+        var before = current;
+        current = before.trusting(Optional.of(pin), authority);
+        trust.expect(Set.of(pin));
+        trust.dropAuthority();
+        if (!authority.equals(Authority.SYSTEM)) {
+            trust.trust(authority);
+        }
+        if (Logins.isUsedBy(connection)) {
+            logins.move(before, current, client);
+        }
+        client.reconnect();
+    }
+
     /// Starts keeping a live copy of the cluster's state. Close the result before this connection.
     public LiveCluster live(Intervals intervals, InstantSource time) {
         return LiveCluster.open(new ClientSource(client), intervals, time);

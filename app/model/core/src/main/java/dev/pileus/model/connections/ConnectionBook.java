@@ -229,6 +229,31 @@ public final class ConnectionBook {
         }
     }
 
+    /// Gives the pin and the authority of `after` to the saved connections that lead where `before`
+    /// does: along its route, to one of its addresses, and with its pin or already the new one.
+    ///
+    /// @return false if there is no such connection
+    synchronized boolean repin(SavedConnection before, Route route, SavedConnection after)
+            throws IOException {
+        var document = load();
+        var same =
+                connections.stream()
+                        .filter(saved ->
+                                saved.pin().equals(before.pin()) || saved.pin().equals(after.pin()))
+                        .filter(saved ->
+                                !Collections.disjoint(saved.endpoints(), before.endpoints()))
+                        .filter(saved -> route(saved).equals(route))
+                        .toList();
+        for (var saved : same) {
+            ConnectionEntry.write(
+                    saved.trusting(after.pin(), after.authority()), entry(document, saved.name()));
+        }
+        if (!same.isEmpty()) {
+            write(document);
+        }
+        return !same.isEmpty();
+    }
+
     /// Changes only the purpose (such as production) and the read-only flag of a saved connection.
     ///
     /// @return false if there is no such connection

@@ -168,6 +168,11 @@ public final class Logins {
         }
     }
 
+    /// Keeps the login of a closed connection whose pinned certificate changes.
+    void move(SavedConnection before, SavedConnection after) throws IOException {
+        file(before).moveTo(file(after), () -> {});
+    }
+
     /// Returns the console's configuration directory.
     Path configuration() {
         return directory.resolveSibling("");

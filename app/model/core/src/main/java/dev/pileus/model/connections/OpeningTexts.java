@@ -32,12 +32,13 @@ public final class OpeningTexts {
                             "opening.unknownCertificate",
                             server,
                             Fingerprint.of(presented).toString());
-            case Opening.CertificateChanged(_, var pinned, var presented) ->
+            case Opening.CertificateChanged(var connection, var pinned, var presented) ->
                     messages.text(
                             "opening.changedCertificate",
                             server,
                             pinned.toString(),
-                            Fingerprint.of(presented).toString());
+                            Fingerprint.of(presented).toString(),
+                            ShellWords.forTerminal(connection.name()));
             case Opening.NotTrusted refusal when Logins.isOffered(refusal.server()) ->
                     messages.text("opening.notTrusted", server)
                             + " "

@@ -55,6 +55,7 @@ public final class ClientSource implements ClusterSource {
     private final ServerApi api;
     private volatile @Nullable Capabilities capabilities;
     private volatile boolean databaseRefused;
+    private volatile String fingerprint = "";
 
     /// Creates a source over a client, which must stay open as long as the source is used.
     public ClientSource(ServerApi api) {
@@ -65,6 +66,7 @@ public final class ClientSource implements ClusterSource {
     public Server server() {
         var server = explained(() -> diagnosed(api.server()::get));
         capabilities = Capabilities.of(server);
+        reconnectIfReplaced(server.environment().certificateFingerprint());
         return server.isTrusted() && server.authUserName().isEmpty()
                 ? namingCaller(server)
                 : server;
@@ -326,6 +328,15 @@ public final class ClientSource implements ClusterSource {
     /// target member, and another endpoint would not help then.
     ServerApi withoutFailover(Duration timeout) {
         return api.only(api.firstEndpoint()).within(new Timeouts(timeout, timeout, timeout));
+    }
+
+    /// Drops the connections that were verified with a former certificate. Polling would keep them
+    /// open, and the link would look healthy while every change fails.
+    private void reconnectIfReplaced(String reported) {
+        if (!fingerprint.isEmpty() && !fingerprint.equals(reported)) {
+            api.reconnect();
+        }
+        fingerprint = reported;
     }
 
     /// Runs a read, and returns an empty list on a standalone server.
