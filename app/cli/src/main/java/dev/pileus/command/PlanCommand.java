@@ -43,7 +43,8 @@ import picocli.CommandLine.TypeConversionException;
             PlanCommand.Move.class,
             PlanCommand.FinishMove.class,
             PlanCommand.Balance.class,
-            PlanCertificateCommand.class
+            PlanCertificateCommand.class,
+            PlanAcmeCommand.class
         })
 final class PlanCommand {
     @Option(

@@ -26,10 +26,10 @@ class AcceptCertificateIT {
     void acceptsOnlyTheCertificateThatTheUserNames(IncusCluster cluster) throws IOException {
         var pileus = InProcessCommand.in(directory);
         var first = new Fingerprint(cluster.fingerprint());
-        pileus.run(
-                "check",
+        var trusted = pileus.run("maintain", "versions",
                 "--connect=" + cluster.member("m1").address(),
                 "--token=" + cluster.issueTrustToken("accept"));
+        assertThat(trusted.status()).as(trusted.err()).isZero();
         var book = ConnectionBook.in(directory);
         var name = book.connections().getFirst().name();
         var mark = new ConnectionMark(ConnectionMark.Purpose.PRODUCTION, true);
@@ -53,6 +53,30 @@ class AcceptCertificateIT {
         assertThat(book.named(name).orElseThrow().mark()).isEqualTo(mark);
         assertThat(pileus.run("plan", "balance", "--connect", name).err())
                 .doesNotContain("certificate");
+    }
+
+    @Test
+    void savesAPlanForAcmeThatNeedsTheAgreement(IncusCluster cluster) {
+        var pileus = InProcessCommand.in(directory);
+        var file = directory.resolve("acme.yaml").toString();
+        var connect = "--connect=unix:" + cluster.socket("m1");
+
+        var planned =
+                pileus.run(
+                        "plan",
+                        "acme",
+                        connect,
+                        "--domain=prod.test",
+                        "--email=ann@prod.test",
+                        "--directory=https://" + cluster.member("m1").hostAndPort() + "/none",
+                        "-o",
+                        file);
+        var applied = pileus.run("apply", file, connect);
+
+        assertThat(planned.status()).as(planned.err()).isZero();
+        assertThat(applied.status()).isNotZero();
+        assertThat(applied.err()).contains("I agree to the terms of service");
+        assertThat(cluster.client("config", "get", "acme.domain")).isBlank();
     }
 
     private Fingerprint replace(IncusCluster cluster) throws IOException {

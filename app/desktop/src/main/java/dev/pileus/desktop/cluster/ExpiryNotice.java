@@ -1,5 +1,6 @@
 package dev.pileus.desktop.cluster;
 
+import dev.pileus.model.settings.certificates.AcmeStatus;
 import dev.pileus.api.Certificate;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.View;
@@ -15,7 +16,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// Warns when a cluster, member or client certificate expires within 30 days.
+/// Warns when a cluster, member or client certificate expires within 30 days, unless ACME is
+/// about to renew it.
 final class ExpiryNotice {
     private static final Duration IN_TIME = Duration.ofDays(30);
 
@@ -35,8 +37,12 @@ final class ExpiryNotice {
     /// Refreshes the notice only when the certificates or the UTC date change, so that a dismissed
     /// notice stays away for the day.
     void show(ClusterImage image) {
-        var certificates = ClusterCertificate.withTrusted(image);
         var now = time.instant();
+        boolean renews = AcmeStatus.of(image).filter(acme -> acme.isOnSchedule(now)).isPresent();
+        var certificates =
+                ClusterCertificate.withTrusted(image).stream()
+                        .filter(certificate -> !renews || !isOwn(certificate))
+                        .toList();
         var today = now.truncatedTo(ChronoUnit.DAYS);
         if (certificates.equals(read) && today.equals(day)) {
             return;

@@ -1,5 +1,6 @@
 package dev.pileus.desktop.settings.certificates;
 
+import dev.pileus.model.settings.certificates.AcmeRequest;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.cluster.ClusterStatus;
 import dev.pileus.desktop.connections.wizard.ConnectServices;
@@ -23,7 +24,13 @@ public final class CertificateActions {
                                 entity ->
                                         entity instanceof Entity.Console
                                                 && context.image().cluster().enabled(),
-                                _ -> context.open(_ -> new CertificateWorkflow(context, services)))
+                                _ -> open(context, services))
                         .needs(Right.ADMINISTER));
+    }
+
+    private static void open(ClusterContext context, ConnectServices services) {
+        context.<AcmeRequest>ask(
+                finished -> new CertificateWorkflow(context, services, finished),
+                request -> context.plans().propose(request));
     }
 }

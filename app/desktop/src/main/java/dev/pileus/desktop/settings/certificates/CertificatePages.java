@@ -1,5 +1,6 @@
 package dev.pileus.desktop.settings.certificates;
 
+import dev.pileus.model.text.Remark;
 import dev.pileus.client.remotes.Remote;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.change.BriefingPane;
@@ -63,25 +64,34 @@ final class CertificatePages {
     }
 
     private Node choose() {
+        var ways = new ArrayList<Choice<Way>>();
+        ways.add(way(Way.NEW, form().explanation(Phrase.of("certificate.new"))));
+        ways.add(way(Way.FILES, files()));
+        if (workflow.offersAcme()) {
+            ways.add(way(Way.ACME, workflow.acme.addTo(form())));
+        }
         return form().heading(Phrase.of("certificate.choose"), Phrase.of("certificate.choose.hint"))
-                .choice(
-                        workflow.way,
-                        List.of(
-                                way(Way.NEW, form().explanation(Phrase.of("certificate.new"))),
-                                way(
-                                        Way.FILES,
-                                        form().section(Phrase.of("certificate.file"))
-                                                .file(
-                                                        "certificate-file",
-                                                        workflow.certificateFile,
-                                                        Phrase.of("certificate.file.prompt"))
-                                                .section(Phrase.of("certificate.key"))
-                                                .file(
-                                                        "certificate-key",
-                                                        workflow.keyFile,
-                                                        Phrase.of("certificate.key.prompt"))
-                                                .note(Phrase.of("certificate.key.note")))))
+                .changing(
+                        "certificate-acme",
+                        () -> workflow.acmeStatus().map(this::box),
+                        workflow.cluster())
+                .choice(workflow.way, ways)
                 .node();
+    }
+
+    private Form files() {
+        return form().section(Phrase.of("certificate.file"))
+                .file(
+                        "certificate-file",
+                        workflow.certificateFile,
+                        Phrase.of("certificate.file.prompt"))
+                .section(Phrase.of("certificate.key"))
+                .file("certificate-key", workflow.keyFile, Phrase.of("certificate.key.prompt"))
+                .note(Phrase.of("certificate.key.note"));
+    }
+
+    private Node box(Remark remark) {
+        return form().verdict(remark.tone(), remark.headline(), remark.detail()).node();
     }
 
     private static Choice<Way> way(Way way, Form content) {
@@ -106,6 +116,7 @@ final class CertificatePages {
         var form =
                 form().id("certificate-checks")
                         .add(effects)
+                        .changing("certificate-acme-off", this::acmeOff, cluster)
                         .add(sides)
                         .section(Phrase.of("certificate.checks"))
                         .changing(
@@ -117,6 +128,15 @@ final class CertificatePages {
             form.section(Phrase.of("certificate.command")).command(workflow.command());
         }
         return form.node();
+    }
+
+    private Optional<Node> acmeOff() {
+        var remark =
+                new Remark(
+                        Tone.CAUTION,
+                        Phrase.of("certificate.plan.acmeOff"),
+                        Phrase.of("certificate.plan.acmeOff.detail"));
+        return workflow.acmeStatus().map(_ -> box(remark));
     }
 
     private Node side(String title, X509Certificate certificate) {
@@ -217,10 +237,7 @@ final class CertificatePages {
     /// Returns a box with the first reason why the certificate cannot be replaced; empty if there
     /// is none.
     private Optional<Node> verdict(Page.Check page) {
-        return workflow.obstacles(page).stream()
-                .findFirst()
-                .map(first ->
-                        form().verdict(first.tone(), first.headline(), first.detail()).node());
+        return workflow.obstacles(page).stream().findFirst().map(this::box);
     }
 
     private Node done(Page.Done page) {

@@ -1,5 +1,8 @@
 package dev.pileus.desktop.settings.certificates;
 
+import dev.pileus.model.cluster.server.Capabilities;
+import dev.pileus.model.settings.certificates.AcmeStatus;
+import dev.pileus.model.settings.certificates.AcmeRequest;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
 import dev.pileus.client.remotes.Remote;
@@ -65,11 +68,16 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
     private final ClusterConnection connection;
     private final ConnectServices services;
     private final StockCommands commands;
+    private final Consumer<AcmeRequest> proposeAcme;
 
     /// Whether the wizard has a check box that confirms a change to a production cluster. If so,
     /// the box must be ticked to continue.
     private final boolean asksAboutProduction;
 
+    /// Whether an attempt to replace the certificate may have switched ACME off.
+    private boolean hadAcme;
+
+    final AcmeForm acme;
     final ObjectProperty<Way> way = new SimpleObjectProperty<>(Way.NEW);
     final StringProperty certificateFile = new SimpleStringProperty("");
     final StringProperty keyFile = new SimpleStringProperty("");
@@ -101,15 +109,26 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
     /// Where the new certificate comes from.
     enum Way {
         NEW,
-        FILES
+        FILES,
+        ACME
     }
 
-    CertificateWorkflow(ClusterContext context, ConnectServices services) {
+    /// Creates the wizard.
+    ///
+    /// @param proposeAcme opens the plan that sets up ACME
+    CertificateWorkflow(
+            ClusterContext context, ConnectServices services, Consumer<AcmeRequest> proposeAcme) {
         super(context.tasks(), new Page.Choose());
         this.cluster = context.cluster().image();
         this.connection = context.connection();
         this.services = services;
         this.commands = context.commands();
+        this.proposeAcme = proposeAcme;
+        this.acme = new AcmeForm(context.image(), connection.current());
+        if (AcmeStatus.of(context.image()).isPresent()) {
+            way.set(Way.ACME);
+        }
+        watch(acme.inputs());
 
         this.asksAboutProduction = context.plans().productionQuestion().isPresent();
         watch(List.of(way, certificateFile, keyFile));
@@ -123,6 +142,15 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
                         .flatMap(typed -> TypedPath.parseAllowingRelative(typed.get()).stream())
                         .map(Path::toString)
                         .toArray(String[]::new));
+    }
+
+    boolean offersAcme() {
+        return Capabilities.of(image().server()).access().hasAcme();
+    }
+
+    /// Describes the next renewal; empty while ACME is off.
+    Optional<Remark> acmeStatus() {
+        return AcmeStatus.of(image()).map(status -> status.describe(services.time().instant()));
     }
 
     ObservableValue<ClusterImage> cluster() {
@@ -179,8 +207,11 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
     protected boolean isComplete(Page page) {
         return switch (page) {
             case Page.Choose() ->
-                    way.get() == Way.NEW
-                            || (!certificateFile.get().isBlank() && !keyFile.get().isBlank());
+                    switch (way.get()) {
+                        case NEW -> true;
+                        case FILES -> !certificateFile.get().isBlank() && !keyFile.get().isBlank();
+                        case ACME -> acme.request().fault().isEmpty();
+                    };
             case Page.Check check -> obstacles(check).isEmpty();
             case Page.Done _ -> false;
         };
@@ -239,6 +270,10 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
     }
 
     private void prepare() {
+        if (way.get() == Way.ACME) {
+            proposeAcme.accept(acme.request());
+            return;
+        }
         var image = image();
         boolean fresh = way.get() == Way.NEW;
         var certificate = certificateFile.get();
@@ -274,6 +309,7 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
         var before = Fingerprint.of(page.now());
         var next = page.next();
         var presented = new LinkedHashMap<String, Presented>();
+        hadAcme |= acmeStatus().isPresent();
         var plan = plan(page, presented::putAll);
         var consent = asksAboutProduction ? Consent.to(plan).onProduction() : Consent.to(plan);
         newAttempt();
@@ -346,6 +382,16 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
     /// Maps a failure to advice. The cluster is unchanged, unless the request got no response.
     @Override
     protected WizardError explain(Page page, Throwable failure) {
+        var error = explain(failure);
+        if (!(page instanceof Page.Check) || !hadAcme) {
+            return error;
+        }
+        var advice = List.of(error.advice(), Phrase.of("certificate.plan.acmeLeftOff"));
+        return new WizardError(
+                error.headline(), error.words(), new Phrase.Joined(" ", advice), error.remedy());
+    }
+
+    private static WizardError explain(Throwable failure) {
         if (failure instanceof StepPlan.FailedException refused) {
             return new WizardError(refused.words(), "", Phrase.of("certificate.fail.unsent"));
         }

@@ -1,5 +1,6 @@
 package dev.pileus.model.connections;
 
+import java.util.Optional;
 import dev.pileus.client.ClientException;
 import dev.pileus.trust.Authority;
 import dev.pileus.trust.Fingerprint;
@@ -41,7 +42,7 @@ public final class CertificateAcceptance {
     /// if it is not saved yet. If an authority of this computer has issued the certificate, its
     /// renewals for the same name are accepted too.
     public void accept(ClusterConnection open, Fingerprint compared) throws IOException {
-        if (!pin(open, compared, Authority.SYSTEM)) {
+        if (!pin(open, Optional.of(compared), Authority.SYSTEM)) {
             book.remember(open, open.connection().name());
         }
         try {
@@ -52,14 +53,14 @@ public final class CertificateAcceptance {
         }
         var issuer = open.withLearnedAddresses().authority();
         if (!issuer.equals(Authority.SYSTEM)) {
-            pin(open, compared, issuer);
+            pin(open, Optional.of(compared), issuer);
         }
     }
 
     /// Sets the pin and the authority of an open connection and of the saved ones.
     ///
     /// @return false if no connection to the cluster is saved
-    public boolean pin(ClusterConnection open, Fingerprint pin, Authority authority)
+    public boolean pin(ClusterConnection open, Optional<Fingerprint> pin, Authority authority)
             throws IOException {
         var before = open.current().at(open.api().endpoints());
         open.trust(pin, authority);

@@ -171,13 +171,14 @@ public final class ClusterConnection implements AutoCloseable {
     }
 
     /// Accepts this certificate and those of the authority, and no others, from the next request
-    /// on. [Authority#SYSTEM] stands for no authority. The login is kept.
-    void trust(Fingerprint pin, Authority authority) {
+    /// on. Beside a pin, [Authority#SYSTEM] stands for no authority. The login is kept.
+    void trust(Optional<Fingerprint> pin, Authority authority) {
         var before = current;
-        current = before.trusting(Optional.of(pin), authority);
-        trust.expect(Set.of(pin));
-        trust.dropAuthority();
-        if (!authority.equals(Authority.SYSTEM)) {
+        current = before.trusting(pin, authority);
+        trust.expect(pin.map(Set::of).orElse(Set.of()));
+        if (pin.isPresent() && authority.equals(Authority.SYSTEM)) {
+            trust.dropAuthority();
+        } else {
             trust.trust(authority);
         }
         if (Logins.isUsedBy(connection)) {

@@ -1,5 +1,6 @@
 package dev.pileus.model.planfile;
 
+import dev.pileus.model.settings.certificates.AcmeRequest;
 import dev.pileus.model.archives.ImportRequest;
 import dev.pileus.model.backup.export.ExportRequest;
 import dev.pileus.model.backup.job.BackupRequest;
@@ -71,6 +72,7 @@ public final class RequestKinds {
                     VolumeTransferRequest.class,
                     BalanceRequest.class,
                     ClusterCertificateRequest.class,
+                    AcmeRequest.class,
                     FormationRequest.class,
                     MembershipRequest.class);
 

@@ -1,5 +1,8 @@
 package dev.pileus.model.planfile;
 
+import dev.pileus.trust.Authority;
+import dev.pileus.model.settings.certificates.AcmeChange;
+import dev.pileus.model.settings.certificates.AcmeRequest;
 import dev.pileus.api.yaml.YamlReader;
 import dev.pileus.model.backup.restore.BackupLocation;
 import dev.pileus.model.balance.moves.BalanceRequest;
@@ -61,7 +64,7 @@ final class RequestSamples {
             CHANGE put-back
             OUTAGE access-revoke-client config-of-instance
             OUTAGE instance-change-power-freeze instance-change-power-stop member-evacuate-stop
-            OUTAGE certificate config-of-profile
+            OUTAGE acme certificate config-of-profile
             CHANGE copy-to-pool
             INTERRUPTION copy-to-project instance-change-power-restart
             INTERRUPTION balance instance-move join member-evacuate member-restore transfer
@@ -109,6 +112,7 @@ final class RequestSamples {
         var all = new ArrayList<>(released(folder));
 
         all.add(certificateFiles(folder));
+        all.add(acme());
         all.addAll(joins(folder));
         all.add(balance());
         all.add(finishMove());
@@ -231,5 +235,17 @@ final class RequestSamples {
         var client = new CertificateChange.Client(SamplePlans.CLOCK, _ -> {}, _ -> {});
         var facts = request.facts(PlanFacts.of(image, ""), next, client, (_, _) -> {});
         return new Sample("certificate", request, facts, Set.of("m1", "m2", "m3"), true);
+    }
+
+    private static Sample acme() {
+        var image =
+                SamplePlans.image(
+                        SamplePlans.scene().extension("acme").certificate("client", "laptop"));
+        var request =
+                new AcmeRequest(
+                        "prod.test", "ann@prod.test", "https://ca.test/dir", Optional.empty());
+        var client = new AcmeChange.Client(Optional.empty(), Authority.SYSTEM, (_, _) -> {});
+        var facts = request.facts(PlanFacts.of(image, ""), client);
+        return new Sample("acme", request, facts, Set.of("m1", "m2", "m3"), true);
     }
 }

@@ -1,5 +1,9 @@
 package dev.pileus.model.settings.certificates;
 
+import dev.pileus.model.settings.SettingsRequest;
+import dev.pileus.model.settings.SettingsPlan;
+import dev.pileus.model.forecast.StockCommands;
+import java.util.Optional;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.Outcome;
@@ -32,6 +36,7 @@ import java.util.stream.Stream;
 ///
 /// @param before the fingerprint of the current cluster certificate
 /// @param command the stock client's equivalent; empty if the pair is not in files
+/// @param acmeOff the step that first switches ACME off, which would overwrite the certificate
 public record CertificateChange(
         Fingerprint before,
         ClientIdentity next,
@@ -39,7 +44,8 @@ public record CertificateChange(
         List<CertificateCheck> checks,
         Client client,
         SavedPins pins,
-        String command)
+        String command,
+        Optional<Step> acmeOff)
         implements StepPlan {
     public CertificateChange {
         members = List.copyOf(members);
@@ -69,9 +75,30 @@ public record CertificateChange(
             ClusterImage image,
             Client client,
             SavedPins pins,
-            String command) {
+            String command,
+            StockCommands commands) {
         var checks = CertificateCheck.of(next.certificate(), image, client.time().instant());
-        return new CertificateChange(before, next, image.members(), checks, client, pins, command);
+        return new CertificateChange(
+                before,
+                next,
+                image.members(),
+                checks,
+                client,
+                pins,
+                command,
+                AcmeStatus.of(image).map(_ -> acmeOff(image, commands)));
+    }
+
+    /// Withdraws only the agreement, so that the other keys remain for switching it on again.
+    private static Step acmeOff(ClusterImage image, StockCommands commands) {
+        var changes = SettingsRequest.of(image, AcmeStatus.AGREEMENT, "").changes();
+        var write = SettingsPlan.of(image, changes, commands).steps().getFirst();
+        return new Step(
+                write.subject(),
+                Phrase.of("certificate.plan.acmeOff.step"),
+                Phrase.of("certificate.plan.acmeOff.effect"),
+                write.command(),
+                write.task());
     }
 
     @Override
@@ -86,22 +113,28 @@ public record CertificateChange(
 
     @Override
     public List<Step> steps() {
-        return List.of(
-                new Step(
-                        before.shortForm(),
-                        text("step"),
-                        text("effect"),
-                        command,
-                        new Replace(this)));
+        var replace =
+                new Step(before.shortForm(), text("step"), text("effect"), command, new Replace(this));
+        return Stream.concat(acmeOff.stream(), Stream.of(replace)).toList();
+    }
+
+    @Override
+    public Optional<Remark> leftBehind(Set<Step> done) {
+        return acmeOff.filter(done::contains).map(_ -> Remark.caution("certificate.plan.acmeLeftOff"));
+    }
+
+    @Override
+    public List<Effect> effects(ClusterImage image) {
+        return onOtherClients(image);
     }
 
     /// A client that trusts the issuer of the new certificate keeps its access.
-    @Override
-    public List<Effect> effects(ClusterImage image) {
+    static List<Effect> onOtherClients(ClusterImage image) {
+        var cause = Phrase.of("certificate.plan.effect");
         return TrustedClient.in(image).stream()
                 .filter(trusted -> !trusted.own())
                 .map(trusted -> Effect.cutOff(trusted.name()))
-                .map(effect -> effect.certainIf(false).because(text("effect")))
+                .map(effect -> effect.certainIf(false).because(cause))
                 .toList();
     }
 
@@ -122,6 +155,9 @@ public record CertificateChange(
                         having(CertificateCheck.Verdict.DOUBTFUL)
                                 .map(CertificateChange::caution)
                                 .toList());
+        if (acmeOff.isPresent()) {
+            cautions.add(new Remark(Tone.CAUTION, text("acmeOff"), text("acmeOff.detail")));
+        }
         if (isInstalled()) {
             cautions.add(Remark.caution("certificate.plan.installed"));
         }
@@ -169,7 +205,7 @@ public record CertificateChange(
         return checks.stream().filter(check -> check.verdict() == verdict);
     }
 
-    private static Remark obstacle(CertificateCheck check) {
+    static Remark obstacle(CertificateCheck check) {
         var key =
                 switch (check) {
                     case CertificateCheck.Dates _ -> "certificate.stop.dates";

@@ -177,7 +177,8 @@ public sealed interface CertificateCheck {
                 bits == 0 ? key.getAlgorithm() : key.getAlgorithm() + " " + bits);
     }
 
-    private static Online online(ClusterImage image) {
+    /// Checks that all members are online.
+    static Online online(ClusterImage image) {
         var silent =
                 image.members().stream()
                         .filter(member -> !member.answers())

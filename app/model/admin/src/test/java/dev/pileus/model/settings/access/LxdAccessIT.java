@@ -1,5 +1,6 @@
 package dev.pileus.model.settings.access;
 
+import dev.pileus.model.forecast.StockCommands;
 import static dev.pileus.model.change.LiveRequests.said;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -55,7 +56,8 @@ class LxdAccessIT {
                             console.image(),
                             new CertificateChange.Client(time, _ -> {}, presented::putAll),
                             (_, _) -> {},
-                            ""));
+                            "",
+                            new StockCommands(console.image().server().product(), "")));
             assertThat(presented).isEqualTo(Map.of("m1", Presented.NEW, "m2", Presented.NEW));
             assertThat(cluster.fingerprint()).isEqualTo(next.fingerprint().hex());
 

@@ -1,5 +1,8 @@
 package dev.pileus.model.cluster.server;
 
+import dev.pileus.api.Product;
+import java.time.Duration;
+import java.time.Instant;
 import dev.pileus.api.Server;
 import dev.pileus.api.TrustToken;
 
@@ -19,6 +22,22 @@ public final class AccessCapabilities {
     /// Returns whether a service outside the cluster may hold rights on single instances.
     public boolean delegatesRights() {
         return server.config().keySet().stream().anyMatch(key -> key.contains("openfga."));
+    }
+
+    /// Returns whether the server can obtain and renew its certificate by ACME.
+    public boolean hasAcme() {
+        return server.has("acme");
+    }
+
+    /// Returns from when ACME renews a certificate: 30 days before its end, and since Incus 7.0.2
+    /// after 80 % of its lifetime. No extension announces that; this one is the newest of that
+    /// release.
+    public Instant acmeRenewal(Instant validFrom, Instant validUntil) {
+        if (server.product() == Product.INCUS && server.has("network_allocations_project")) {
+            return validUntil.minus(Duration.between(validFrom, validUntil).dividedBy(5));
+        }
+        var monthBefore = validUntil.minus(Duration.ofDays(30));
+        return monthBefore.isAfter(validFrom) ? monthBefore : validFrom;
     }
 
     /// Returns whether a scriptlet can decide what each client sees.

@@ -1,5 +1,6 @@
 package dev.pileus.model.health.checks;
 
+import dev.pileus.model.settings.certificates.AcmeStatus;
 import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.cluster.state.MemberCertificates;
 import dev.pileus.model.health.Finding;
@@ -26,17 +27,9 @@ final class CertExpiryCheck implements HealthCheck {
         if (!run.has()) {
             return;
         }
-        var replace = Remedy.open(Phrase.of("health.expiry.replace"), Remedy.Page.CERTIFICATES);
         parse(run.image().server().environment().certificate())
                 .ifPresentOrElse(
-                        own ->
-                                judge(
-                                        run,
-                                        own,
-                                        Finding.CLUSTER,
-                                        Phrase.of("health.expiry.own"),
-                                        Severity.ERROR,
-                                        replace),
+                        own -> judgeOwn(run, own),
                         () -> run.couldNotCheck(Phrase.of("health.gap.certificate")));
         if (!run.hasAdministrator() || !run.has(Part.CERTIFICATES)) {
             return;
@@ -56,6 +49,23 @@ final class CertExpiryCheck implements HealthCheck {
                                     Remedy.open(
                                             Phrase.of("health.expiry.renew"),
                                             Remedy.Page.CERTIFICATES)));
+        }
+    }
+
+    /// Reports a certificate that ACME renews only if that fails, or its end is near all the same.
+    private static void judgeOwn(CheckRun run, X509Certificate own) {
+        var acme = AcmeStatus.of(run.image());
+        var advice = Phrase.of(acme.isPresent() ? "health.expiry.acme" : "health.expiry.replace");
+        var remedy = Remedy.open(advice, Remedy.Page.CERTIFICATES);
+        var end = own.getNotAfter().toInstant();
+        boolean ending =
+                isNear(own.getNotBefore().toInstant(), end, run.now())
+                        && run.now().plus(NOTICE).isAfter(end);
+        if (acme.isEmpty() || ending) {
+            judge(run, own, Finding.CLUSTER, Phrase.of("health.expiry.own"), Severity.ERROR, remedy);
+        } else if (!acme.get().isOnSchedule(run.now())) {
+            var status = acme.get().describe(run.now());
+            run.found(Severity.WARNING, Finding.CLUSTER, status.headline(), status.detail(), remedy);
         }
     }
 

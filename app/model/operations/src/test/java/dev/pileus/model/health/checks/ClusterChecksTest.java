@@ -1,5 +1,11 @@
 package dev.pileus.model.health.checks;
 
+import dev.pileus.trust.PemCertificates;
+import dev.pileus.trust.ServerCertificates;
+import java.util.Set;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import static dev.pileus.model.health.HealthScene.facts;
 import static dev.pileus.model.health.HealthScene.said;
 import static dev.pileus.model.health.HealthScene.usage;
@@ -191,6 +197,32 @@ class ClusterChecksTest {
                 new Certificate("ci", "client", false, List.of(), cluster.certificate, "", "ab"));
         cluster.certificate = "no PEM";
         assertThat(cluster.outcome(code)).isEqualTo("warning ci@ab, unchecked");
+    }
+
+    @Test
+    void anAcmeRenewalThatIsOverdueIsAWarning() {
+        var code = CheckCode.CERT_EXPIRY;
+        cluster.scene
+                .config("acme.domain", "prod.test")
+                .config("acme.email", "ann@prod.test")
+                .config("acme.agree_tos", "true");
+        assertThat(cluster.outcome(code)).as("not for the domain").isEqualTo("warning cluster");
+        var years = Duration.ofDays(365);
+        cluster.certificate = certificateForAcme(years);
+        assertThat(cluster.outcome(code)).as("30 days before the end").isEqualTo("passed");
+        cluster.extensions.add("network_allocations_project");
+        assertThat(cluster.outcome(code)).as("after 80 percent").isEqualTo("warning cluster");
+        cluster.certificate = certificateForAcme(years.multipliedBy(2));
+        assertThat(cluster.outcome(code)).as("due, but not overdue").isEqualTo("passed");
+        cluster.certificate = certificateForAcme(Duration.ofDays(5));
+        assertThat(cluster.outcome(code)).isEqualTo("error cluster");
+    }
+
+    /// Returns a certificate with a lifetime of ten years.
+    private static String certificateForAcme(Duration left) {
+        var made = HealthScene.NOW.plus(left).atZone(ZoneOffset.UTC).minusYears(10).toInstant();
+        var maker = new ServerCertificates(InstantSource.fixed(made), new SecureRandom());
+        return PemCertificates.text(maker.create(List.of("prod.test"), Set.of()).chain());
     }
 
     @Test

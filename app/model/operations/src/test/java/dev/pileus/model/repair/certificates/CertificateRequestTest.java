@@ -121,6 +121,23 @@ class CertificateRequestTest {
     }
 
     @Test
+    void switchesAcmeOffFirstAndSaysSo() {
+        var scene =
+                incus().config("acme.domain", "prod.test")
+                        .config("acme.email", "ann@prod.test")
+                        .config("acme.agree_tos", "true");
+
+        var plan = (StepPlan) Planner.plan(request(GOOD), facts(GOOD, scene, NOW));
+
+        assertThat(plan.steps()).hasSize(2);
+        assertThat(plan.steps().getFirst().command()).endsWith("config unset acme.agree_tos");
+        assertThat(plan.cautions()).hasSize(1).first().asString().contains("acmeOff");
+        assertThat(plan.leftBehind(Set.of(plan.steps().getFirst()))).isPresent();
+        assertThat(plan.leftBehind(Set.of())).isEmpty();
+        PlanCase.assertTranslated(plan);
+    }
+
+    @Test
     void aStandaloneServerIsRefused() {
         assertThat(planWithPins(incus().standalone(), new ArrayList<>()).obstacles())
                 .containsExactly(Remark.danger("certificate.stop.standalone"));
