@@ -26,9 +26,12 @@ class AcceptCertificateIT {
     void acceptsOnlyTheCertificateThatTheUserNames(IncusCluster cluster) throws IOException {
         var pileus = InProcessCommand.in(directory);
         var first = new Fingerprint(cluster.fingerprint());
-        var trusted = pileus.run("maintain", "versions",
-                "--connect=" + cluster.member("m1").address(),
-                "--token=" + cluster.issueTrustToken("accept"));
+        var trusted =
+                pileus.run(
+                        "maintain",
+                        "versions",
+                        "--connect=" + cluster.member("m1").address(),
+                        "--token=" + cluster.issueTrustToken("accept"));
         assertThat(trusted.status()).as(trusted.err()).isZero();
         var book = ConnectionBook.in(directory);
         var name = book.connections().getFirst().name();

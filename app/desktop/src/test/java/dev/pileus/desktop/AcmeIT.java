@@ -45,7 +45,11 @@ class AcmeIT {
             assertThat(saved(window).authority())
                     .isEqualTo(new Authority(Optional.of(pebble.root()), "prod.test"));
 
+            // Members miss a heartbeat after a replacement, and may count as offline until the
+            // next.
+            cluster.awaitHeartbeats();
             followsARenewal(window, cluster);
+            cluster.awaitHeartbeats();
             switchOff(window);
             assertThat(cluster.client("config", "get", "acme.agree_tos")).isBlank();
             assertThat(saved(window).pin()).contains(new Fingerprint(cluster.fingerprint()));

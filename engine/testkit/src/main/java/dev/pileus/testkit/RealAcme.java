@@ -11,8 +11,8 @@ import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/// Marks tests that run the ACME authority `pebble` and its client `lego`. Where they are not installed, they are skipped with the reason;
-/// with the environment variable `CI=true` they fail.
+/// Marks tests that run the ACME authority `pebble` and its client `lego`. Where they are not
+/// installed, they are skipped with the reason; with the environment variable `CI=true` they fail.
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(RealAcme.RealAcmeExtension.class)
@@ -27,7 +27,7 @@ public @interface RealAcme {
 
         private static Optional<String> missing() {
             return Subprocess.find("pebble", System.getenv("PATH")).isPresent()
-&& Subprocess.find("lego", System.getenv("PATH")).isPresent()
+                            && Subprocess.find("lego", System.getenv("PATH")).isPresent()
                     ? Optional.empty()
                     : Optional.of("No ACME: apt-get install pebble lego");
         }

@@ -1,11 +1,11 @@
 package dev.pileus.desktop.cluster;
 
-import dev.pileus.model.settings.certificates.AcmeStatus;
 import dev.pileus.api.Certificate;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.desktop.shell.View;
 import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.settings.certificates.AcmeStatus;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.time.Duration;
@@ -16,8 +16,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// Warns when a cluster, member or client certificate expires within 30 days, unless ACME is
-/// about to renew it.
+/// Warns when a cluster, member or client certificate expires within 30 days, unless ACME is about
+/// to renew it.
 final class ExpiryNotice {
     private static final Duration IN_TIME = Duration.ofDays(30);
 

@@ -1,12 +1,12 @@
 package dev.pileus.desktop.settings.certificates;
 
-import dev.pileus.model.settings.certificates.AcmeRequest;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.cluster.ClusterStatus;
 import dev.pileus.desktop.connections.wizard.ConnectServices;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.model.change.Right;
 import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.settings.certificates.AcmeRequest;
 import dev.pileus.model.text.Phrase;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 

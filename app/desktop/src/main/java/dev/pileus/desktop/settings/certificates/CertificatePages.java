@@ -1,6 +1,5 @@
 package dev.pileus.desktop.settings.certificates;
 
-import dev.pileus.model.text.Remark;
 import dev.pileus.client.remotes.Remote;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.change.BriefingPane;
@@ -16,6 +15,7 @@ import dev.pileus.model.settings.certificates.CertificateCheck;
 import dev.pileus.model.settings.certificates.CertificateReplacement.Presented;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.Fingerprint;

@@ -1,8 +1,5 @@
 package dev.pileus.desktop.settings.certificates;
 
-import dev.pileus.model.cluster.server.Capabilities;
-import dev.pileus.model.settings.certificates.AcmeStatus;
-import dev.pileus.model.settings.certificates.AcmeRequest;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
 import dev.pileus.client.remotes.Remote;
@@ -22,9 +19,12 @@ import dev.pileus.model.change.Planner;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.briefing.Briefing;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.repair.certificates.ClusterCertificateRequest;
+import dev.pileus.model.settings.certificates.AcmeRequest;
+import dev.pileus.model.settings.certificates.AcmeStatus;
 import dev.pileus.model.settings.certificates.CertificateChange;
 import dev.pileus.model.settings.certificates.CertificateCheck;
 import dev.pileus.model.settings.certificates.CertificateReplacement;

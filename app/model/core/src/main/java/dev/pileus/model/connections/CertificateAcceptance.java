@@ -1,10 +1,10 @@
 package dev.pileus.model.connections;
 
-import java.util.Optional;
 import dev.pileus.client.ClientException;
 import dev.pileus.trust.Authority;
 import dev.pileus.trust.Fingerprint;
 import java.io.IOException;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,6 +1,5 @@
 package dev.pileus.model.planfile;
 
-import dev.pileus.model.settings.certificates.AcmeRequest;
 import dev.pileus.model.archives.ImportRequest;
 import dev.pileus.model.backup.export.ExportRequest;
 import dev.pileus.model.backup.job.BackupRequest;
@@ -32,6 +31,7 @@ import dev.pileus.model.resources.edits.ConfigChange;
 import dev.pileus.model.resources.edits.ResourceRequest;
 import dev.pileus.model.settings.SettingsRequest;
 import dev.pileus.model.settings.access.AccessRequest;
+import dev.pileus.model.settings.certificates.AcmeRequest;
 import dev.pileus.model.transfer.TransferRequest;
 import dev.pileus.model.transfer.VolumeTransferRequest;
 import java.util.List;

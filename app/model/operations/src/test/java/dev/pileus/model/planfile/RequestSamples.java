@@ -1,8 +1,5 @@
 package dev.pileus.model.planfile;
 
-import dev.pileus.trust.Authority;
-import dev.pileus.model.settings.certificates.AcmeChange;
-import dev.pileus.model.settings.certificates.AcmeRequest;
 import dev.pileus.api.yaml.YamlReader;
 import dev.pileus.model.backup.restore.BackupLocation;
 import dev.pileus.model.balance.moves.BalanceRequest;
@@ -19,8 +16,11 @@ import dev.pileus.model.instances.mover.FinishMoveRequest;
 import dev.pileus.model.join.JoinScene;
 import dev.pileus.model.join.MembershipRequest;
 import dev.pileus.model.repair.certificates.ClusterCertificateRequest;
+import dev.pileus.model.settings.certificates.AcmeChange;
+import dev.pileus.model.settings.certificates.AcmeRequest;
 import dev.pileus.model.settings.certificates.CertificateChange;
 import dev.pileus.model.settings.certificates.CertificateReplacement;
+import dev.pileus.trust.Authority;
 import dev.pileus.trust.IdentityFiles;
 import java.io.IOException;
 import java.nio.file.Files;

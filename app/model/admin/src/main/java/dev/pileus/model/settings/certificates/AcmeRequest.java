@@ -114,7 +114,8 @@ public record AcmeRequest(String domain, String email, String directory, Optiona
 
     /// Returns what is wrong with the domain, the address or the URL.
     public Optional<Phrase> fault() {
-        if (domain.isEmpty() || !AcmeStatus.domains(domain).stream().allMatch(DOMAIN.asMatchPredicate())) {
+        if (domain.isEmpty()
+                || !AcmeStatus.domains(domain).stream().allMatch(DOMAIN.asMatchPredicate())) {
             return Optional.of(Phrase.of("certificate.acme.stop.domain"));
         }
         if (!email.matches("[^@\\s]+@[^@\\s]+")) {
@@ -159,7 +160,8 @@ public record AcmeRequest(String domain, String email, String directory, Optiona
             } catch (IdentityException unusable) {
                 var headline = Phrase.of("certificate.fail.file");
                 return new Reading(
-                        client, List.of(new Remark(Tone.DANGER, headline, ErrorTexts.of(unusable))));
+                        client,
+                        List.of(new Remark(Tone.DANGER, headline, ErrorTexts.of(unusable))));
             }
         }
     }

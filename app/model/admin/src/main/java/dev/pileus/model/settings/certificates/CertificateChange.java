@@ -1,9 +1,5 @@
 package dev.pileus.model.settings.certificates;
 
-import dev.pileus.model.settings.SettingsRequest;
-import dev.pileus.model.settings.SettingsPlan;
-import dev.pileus.model.forecast.StockCommands;
-import java.util.Optional;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.Outcome;
@@ -14,6 +10,9 @@ import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.change.readback.ServerChange;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.forecast.StockCommands;
+import dev.pileus.model.settings.SettingsPlan;
+import dev.pileus.model.settings.SettingsRequest;
 import dev.pileus.model.settings.access.TrustedClient;
 import dev.pileus.model.settings.certificates.CertificateReplacement.Presented;
 import dev.pileus.model.text.Phrase;
@@ -27,6 +26,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -114,13 +114,19 @@ public record CertificateChange(
     @Override
     public List<Step> steps() {
         var replace =
-                new Step(before.shortForm(), text("step"), text("effect"), command, new Replace(this));
+                new Step(
+                        before.shortForm(),
+                        text("step"),
+                        text("effect"),
+                        command,
+                        new Replace(this));
         return Stream.concat(acmeOff.stream(), Stream.of(replace)).toList();
     }
 
     @Override
     public Optional<Remark> leftBehind(Set<Step> done) {
-        return acmeOff.filter(done::contains).map(_ -> Remark.caution("certificate.plan.acmeLeftOff"));
+        return acmeOff.filter(done::contains)
+                .map(_ -> Remark.caution("certificate.plan.acmeLeftOff"));
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.pileus.model.settings.access;
 
-import dev.pileus.model.forecast.StockCommands;
 import static dev.pileus.model.change.LiveRequests.said;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -18,6 +17,7 @@ import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.Peers;
 import dev.pileus.model.cluster.Trouble;
+import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.instances.InstanceRequest;
 import dev.pileus.model.members.tokens.JoinInstructions;
 import dev.pileus.model.settings.certificates.CertificateChange;

@@ -1,10 +1,10 @@
 package dev.pileus.model.cluster.server;
 
 import dev.pileus.api.Product;
-import java.time.Duration;
-import java.time.Instant;
 import dev.pileus.api.Server;
 import dev.pileus.api.TrustToken;
+import java.time.Duration;
+import java.time.Instant;
 
 /// The part of [Capabilities] about trust and authorisation.
 public final class AccessCapabilities {

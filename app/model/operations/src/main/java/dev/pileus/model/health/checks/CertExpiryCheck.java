@@ -1,11 +1,11 @@
 package dev.pileus.model.health.checks;
 
-import dev.pileus.model.settings.certificates.AcmeStatus;
 import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.cluster.state.MemberCertificates;
 import dev.pileus.model.health.Finding;
 import dev.pileus.model.health.Remedy;
 import dev.pileus.model.health.Severity;
+import dev.pileus.model.settings.certificates.AcmeStatus;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.PemCertificates;
 import java.security.cert.CertificateException;
@@ -62,10 +62,17 @@ final class CertExpiryCheck implements HealthCheck {
                 isNear(own.getNotBefore().toInstant(), end, run.now())
                         && run.now().plus(NOTICE).isAfter(end);
         if (acme.isEmpty() || ending) {
-            judge(run, own, Finding.CLUSTER, Phrase.of("health.expiry.own"), Severity.ERROR, remedy);
+            judge(
+                    run,
+                    own,
+                    Finding.CLUSTER,
+                    Phrase.of("health.expiry.own"),
+                    Severity.ERROR,
+                    remedy);
         } else if (!acme.get().isOnSchedule(run.now())) {
             var status = acme.get().describe(run.now());
-            run.found(Severity.WARNING, Finding.CLUSTER, status.headline(), status.detail(), remedy);
+            run.found(
+                    Severity.WARNING, Finding.CLUSTER, status.headline(), status.detail(), remedy);
         }
     }
 

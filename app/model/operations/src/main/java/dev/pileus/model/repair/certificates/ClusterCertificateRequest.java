@@ -112,7 +112,13 @@ public record ClusterCertificateRequest(String fingerprint, Optional<IdentityFil
                                         pair.certificate().toString(), pair.key().toString()))
                         .orElse("");
         return CertificateChange.of(
-                before, loaded.pair(), facts.image(), loaded.client(), loaded.pins(), command, commands);
+                before,
+                loaded.pair(),
+                facts.image(),
+                loaded.client(),
+                loaded.pins(),
+                command,
+                commands);
     }
 
     @Override

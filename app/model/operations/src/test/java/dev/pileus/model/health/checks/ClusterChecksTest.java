@@ -1,11 +1,5 @@
 package dev.pileus.model.health.checks;
 
-import dev.pileus.trust.PemCertificates;
-import dev.pileus.trust.ServerCertificates;
-import java.util.Set;
-import java.security.SecureRandom;
-import java.time.InstantSource;
-import java.time.ZoneOffset;
 import static dev.pileus.model.health.HealthScene.facts;
 import static dev.pileus.model.health.HealthScene.said;
 import static dev.pileus.model.health.HealthScene.usage;
@@ -27,10 +21,16 @@ import dev.pileus.model.health.survey.HealthSurvey;
 import dev.pileus.model.health.survey.MemberFacts;
 import dev.pileus.model.members.MemberRequest;
 import dev.pileus.model.settings.SettingsRequest;
+import dev.pileus.trust.PemCertificates;
+import dev.pileus.trust.ServerCertificates;
+import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /// The checks of members, the database, certificates and settings.

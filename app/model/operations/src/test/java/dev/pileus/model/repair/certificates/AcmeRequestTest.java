@@ -1,6 +1,5 @@
 package dev.pileus.model.repair.certificates;
 
-import dev.pileus.model.forecast.Software;
 import static dev.pileus.model.change.SampleImages.incus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,6 +15,7 @@ import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.Script;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.forecast.Scene;
+import dev.pileus.model.forecast.Software;
 import dev.pileus.model.planfile.SamplePlans;
 import dev.pileus.model.settings.certificates.AcmeChange;
 import dev.pileus.model.settings.certificates.AcmeRequest;
@@ -32,7 +32,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AcmeRequestTest {
     private static final AcmeRequest REQUEST =
             new AcmeRequest(
-                    "*.prod.test, Prod.test", "ann@prod.test", "https://ca.test/d", Optional.empty());
+                    "*.prod.test, Prod.test",
+                    "ann@prod.test",
+                    "https://ca.test/d",
+                    Optional.empty());
 
     private final List<Authority> trusted = new ArrayList<>();
 
