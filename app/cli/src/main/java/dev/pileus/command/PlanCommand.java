@@ -46,7 +46,8 @@ import picocli.CommandLine.TypeConversionException;
             PlanCommand.FinishMove.class,
             PlanCommand.Release.class,
             PlanCommand.Balance.class,
-            PlanCertificateCommand.class
+            PlanCertificateCommand.class,
+            PlanAcmeCommand.class
         })
 final class PlanCommand {
     @Option(

@@ -17,6 +17,7 @@ import dev.pileus.server.peers.ClusterPeers;
 import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.IdentityPem;
+import dev.pileus.trust.KeyTypes;
 
 /// Replaces the cluster certificate in three phases that every member confirms: also accept the new
 /// one, present it, accept only it. Members therefore never reject each other. They pin the
@@ -122,6 +123,11 @@ public final class CertificateRollout {
     private static ClientIdentity checked(ClusterCertificateUpdate wanted) {
         var pem = new IdentityPem(wanted.clusterCertificate(), wanted.clusterCertificateKey());
         require(pem::chain, "Certificate must be base64 encoded PEM certificate");
+        var unusable = KeyTypes.unusable(pem.chain().getFirst());
+        if (unusable.isPresent()) {
+            throw new ApiException(
+                    400, "Unusable key type %s: use %s".formatted(unusable.get(), KeyTypes.USABLE));
+        }
         require(pem::privateKey, "Private key must be base64 encoded PEM key");
         require(pem::identity, "tls: private key does not match public key");
         return pem.identity();

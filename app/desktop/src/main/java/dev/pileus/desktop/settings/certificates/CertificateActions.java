@@ -6,6 +6,7 @@ import dev.pileus.desktop.connections.wizard.ConnectServices;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.model.change.Right;
 import dev.pileus.model.cluster.Entity;
+import dev.pileus.model.settings.certificates.AcmeRequest;
 import dev.pileus.model.text.Phrase;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
@@ -23,7 +24,13 @@ public final class CertificateActions {
                                 entity ->
                                         entity instanceof Entity.Console
                                                 && context.image().cluster().enabled(),
-                                _ -> context.open(_ -> new CertificateWorkflow(context, services)))
+                                _ -> open(context, services))
                         .needs(Right.ADMINISTER));
+    }
+
+    private static void open(ClusterContext context, ConnectServices services) {
+        context.<AcmeRequest>ask(
+                finished -> new CertificateWorkflow(context, services, finished),
+                request -> context.plans().propose(request));
     }
 }

@@ -6,10 +6,12 @@ import dev.pileus.client.remotes.Remote;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.connections.wizard.ConnectServices;
 import dev.pileus.desktop.context.ClusterContext;
+import dev.pileus.desktop.wizards.Note;
 import dev.pileus.desktop.wizards.WizardWorkflow;
 import dev.pileus.desktop.wizards.WizardWorkflow.WizardError;
 import dev.pileus.model.archives.TypedPath;
 import dev.pileus.model.change.Consent;
+import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanRunner;
 import dev.pileus.model.change.PlannedChange;
@@ -17,9 +19,12 @@ import dev.pileus.model.change.Planner;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.briefing.Briefing;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.repair.certificates.ClusterCertificateRequest;
+import dev.pileus.model.settings.certificates.AcmeRequest;
+import dev.pileus.model.settings.certificates.AcmeStatus;
 import dev.pileus.model.settings.certificates.CertificateChange;
 import dev.pileus.model.settings.certificates.CertificateCheck;
 import dev.pileus.model.settings.certificates.CertificateReplacement;
@@ -27,14 +32,18 @@ import dev.pileus.model.settings.certificates.CertificateReplacement.Presented;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
 import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.IdentityException;
 import dev.pileus.trust.IdentityFiles;
 import dev.pileus.trust.PemCertificates;
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -59,14 +68,21 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
     private final ClusterConnection connection;
     private final ConnectServices services;
     private final StockCommands commands;
+    private final Consumer<AcmeRequest> proposeAcme;
 
     /// Whether the wizard has a check box that confirms a change to a production cluster. If so,
     /// the box must be ticked to continue.
     private final boolean asksAboutProduction;
 
+    /// Whether an attempt to replace the certificate may have switched ACME off.
+    private boolean hadAcme;
+
+    final AcmeForm acme;
     final ObjectProperty<Way> way = new SimpleObjectProperty<>(Way.NEW);
     final StringProperty certificateFile = new SimpleStringProperty("");
     final StringProperty keyFile = new SimpleStringProperty("");
+    final StringProperty savedFile = new SimpleStringProperty("");
+    final ObjectProperty<Optional<Note>> saveResult = new SimpleObjectProperty<>(Optional.empty());
 
     sealed interface Page {
         record Choose() implements Page {}
@@ -93,15 +109,26 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
     /// Where the new certificate comes from.
     enum Way {
         NEW,
-        FILES
+        FILES,
+        ACME
     }
 
-    CertificateWorkflow(ClusterContext context, ConnectServices services) {
+    /// Creates the wizard.
+    ///
+    /// @param proposeAcme opens the plan that sets up ACME
+    CertificateWorkflow(
+            ClusterContext context, ConnectServices services, Consumer<AcmeRequest> proposeAcme) {
         super(context.tasks(), new Page.Choose());
         this.cluster = context.cluster().image();
         this.connection = context.connection();
         this.services = services;
         this.commands = context.commands();
+        this.proposeAcme = proposeAcme;
+        this.acme = new AcmeForm(context.image(), connection.current());
+        if (AcmeStatus.of(context.image()).isPresent()) {
+            way.set(Way.ACME);
+        }
+        watch(acme.inputs());
 
         this.asksAboutProduction = context.plans().productionQuestion().isPresent();
         watch(List.of(way, certificateFile, keyFile));
@@ -115,6 +142,15 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
                         .flatMap(typed -> TypedPath.parseAllowingRelative(typed.get()).stream())
                         .map(Path::toString)
                         .toArray(String[]::new));
+    }
+
+    boolean offersAcme() {
+        return Capabilities.of(image().server()).access().hasAcme();
+    }
+
+    /// Describes the next renewal; empty while ACME is off.
+    Optional<Remark> acmeStatus() {
+        return AcmeStatus.of(image()).map(status -> status.describe(services.time().instant()));
     }
 
     ObservableValue<ClusterImage> cluster() {
@@ -171,8 +207,11 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
     protected boolean isComplete(Page page) {
         return switch (page) {
             case Page.Choose() ->
-                    way.get() == Way.NEW
-                            || (!certificateFile.get().isBlank() && !keyFile.get().isBlank());
+                    switch (way.get()) {
+                        case NEW -> true;
+                        case FILES -> !certificateFile.get().isBlank() && !keyFile.get().isBlank();
+                        case ACME -> acme.request().fault().isEmpty();
+                    };
             case Page.Check check -> obstacles(check).isEmpty();
             case Page.Done _ -> false;
         };
@@ -231,6 +270,10 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
     }
 
     private void prepare() {
+        if (way.get() == Way.ACME) {
+            proposeAcme.accept(acme.request());
+            return;
+        }
         var image = image();
         boolean fresh = way.get() == Way.NEW;
         var certificate = certificateFile.get();
@@ -266,6 +309,7 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
         var before = Fingerprint.of(page.now());
         var next = page.next();
         var presented = new LinkedHashMap<String, Presented>();
+        hadAcme |= acmeStatus().isPresent();
         var plan = plan(page, presented::putAll);
         var consent = asksAboutProduction ? Consent.to(plan).onProduction() : Consent.to(plan);
         newAttempt();
@@ -292,6 +336,29 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
                 this::show);
     }
 
+    /// Writes the certificate without its key. Refuses an existing file, which might be that key.
+    void save(List<X509Certificate> chain) {
+        var typed = savedFile.get();
+        look(
+                "save the certificate",
+                () ->
+                        Files.writeString(
+                                path(typed),
+                                PemCertificates.text(chain),
+                                StandardOpenOption.CREATE_NEW),
+                file -> tell(Tone.OK, Phrase.of("certificate.saved", file.toString())),
+                failure ->
+                        tell(
+                                Tone.DANGER,
+                                failure instanceof FileAlreadyExistsException
+                                        ? Phrase.of("certificate.save.exists")
+                                        : ErrorTexts.of(failure)));
+    }
+
+    private void tell(Tone tone, Phrase text) {
+        saveResult.set(Optional.of(new Note(tone, text)));
+    }
+
     /// Pins the new certificate in the saved connections.
     ///
     /// @return the error message; empty on success
@@ -315,6 +382,16 @@ final class CertificateWorkflow extends WizardWorkflow<CertificateWorkflow.Page>
     /// Maps a failure to advice. The cluster is unchanged, unless the request got no response.
     @Override
     protected WizardError explain(Page page, Throwable failure) {
+        var error = explain(failure);
+        if (!(page instanceof Page.Check) || !hadAcme) {
+            return error;
+        }
+        var advice = List.of(error.advice(), Phrase.of("certificate.plan.acmeLeftOff"));
+        return new WizardError(
+                error.headline(), error.words(), new Phrase.Joined(" ", advice), error.remedy());
+    }
+
+    private static WizardError explain(Throwable failure) {
         if (failure instanceof StepPlan.FailedException refused) {
             return new WizardError(refused.words(), "", Phrase.of("certificate.fail.unsent"));
         }

@@ -194,6 +194,23 @@ public final class ClusterConnection implements AutoCloseable {
         return false;
     }
 
+    /// Accepts this certificate and those of the authority, and no others, from the next request
+    /// on. Beside a pin, [Authority#SYSTEM] stands for no authority. The login is kept.
+    void trust(Optional<Fingerprint> pin, Authority authority) {
+        var before = current;
+        current = before.trusting(pin, authority);
+        trust.expect(pin.map(Set::of).orElse(Set.of()));
+        if (pin.isPresent() && authority.equals(Authority.SYSTEM)) {
+            trust.dropAuthority();
+        } else {
+            trust.trust(authority);
+        }
+        if (Logins.isUsedBy(connection)) {
+            logins.move(before, current, client);
+        }
+        client.reconnect();
+    }
+
     /// Starts keeping a live copy of the cluster's state. Close the result before this connection.
     public LiveCluster live(Intervals intervals, InstantSource time) {
         return LiveCluster.open(new ClientSource(client), intervals, time);

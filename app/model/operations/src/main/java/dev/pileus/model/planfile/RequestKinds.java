@@ -32,6 +32,7 @@ import dev.pileus.model.resources.edits.ConfigChange;
 import dev.pileus.model.resources.edits.ResourceRequest;
 import dev.pileus.model.settings.SettingsRequest;
 import dev.pileus.model.settings.access.AccessRequest;
+import dev.pileus.model.settings.certificates.AcmeRequest;
 import dev.pileus.model.transfer.TransferRequest;
 import dev.pileus.model.transfer.VolumeTransferRequest;
 import java.util.List;
@@ -73,6 +74,7 @@ public final class RequestKinds {
                     VolumeTransferRequest.class,
                     BalanceRequest.class,
                     ClusterCertificateRequest.class,
+                    AcmeRequest.class,
                     FormationRequest.class,
                     MembershipRequest.class);
 

@@ -17,6 +17,7 @@ import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.Peers;
 import dev.pileus.model.cluster.Trouble;
+import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.instances.InstanceRequest;
 import dev.pileus.model.members.tokens.JoinInstructions;
 import dev.pileus.model.settings.certificates.CertificateChange;
@@ -55,7 +56,8 @@ class LxdAccessIT {
                             console.image(),
                             new CertificateChange.Client(time, _ -> {}, presented::putAll),
                             (_, _) -> {},
-                            ""));
+                            "",
+                            new StockCommands(console.image().server().product(), "")));
             assertThat(presented).isEqualTo(Map.of("m1", Presented.NEW, "m2", Presented.NEW));
             assertThat(cluster.fingerprint()).isEqualTo(next.fingerprint().hex());
 
