@@ -22,13 +22,15 @@ import java.util.Optional;
 ///   by row key
 /// @param report empty if the plan was refused, has failed, or states no expected result
 /// @param findings the most serious first; of a failed plan, only the definite differences
+/// @param isRefused whether the runner did not begin the plan
 public record Outcome(
         boolean isDone,
         List<Remark> remarks,
         Map<Object, State> states,
         Optional<FollowUp> followUp,
         Optional<ResultReport> report,
-        List<ResultFinding> findings) {
+        List<ResultFinding> findings,
+ boolean isRefused) {
     private static final int MAX_DETAIL = 600;
 
     /// The characters kept at the end of a longer detail, where servers put the cause.
@@ -48,12 +50,16 @@ public record Outcome(
             List<Remark> remarks,
             Map<Object, State> states,
             Optional<FollowUp> followUp) {
-        this(isDone, remarks, states, followUp, Optional.empty(), List.of());
+        this(isDone, remarks, states, followUp, Optional.empty(), List.of(), false);
     }
 
     /// Returns the outcome of a change that has not been made.
     public static Outcome failed(List<Remark> remarks) {
         return new Outcome(false, remarks, Map.of(), Optional.empty());
+    }
+
+    static Outcome refused(List<Remark> reasons) {
+        return new Outcome(false, reasons, Map.of(), Optional.empty(), Optional.empty(), List.of(), true);
     }
 
     /// Returns the outcome of a completed plan after its read-back, which decides whether it is
@@ -66,18 +72,18 @@ public record Outcome(
                 states,
                 followUp,
                 silent ? Optional.empty() : Optional.of(read),
-                read.findings());
+                read.findings(), false);
     }
 
     /// Returns this outcome with another offer in place of its own.
     public Outcome withFollowUp(FollowUp other) {
-        return new Outcome(isDone, remarks, states, Optional.of(other), report, findings);
+        return new Outcome(isDone, remarks, states, Optional.of(other), report, findings, isRefused);
     }
 
     Outcome withRemark(Remark further) {
         var all = new ArrayList<>(remarks);
         all.add(further);
-        return new Outcome(isDone, all, states, followUp, report, findings);
+        return new Outcome(isDone, all, states, followUp, report, findings, isRefused);
     }
 
     /// Returns the outcome of a failed plan with the differences of its completed steps.
@@ -88,7 +94,7 @@ public record Outcome(
                 all.add(difference.remark());
             }
         }
-        return new Outcome(false, all, states, followUp, Optional.empty(), differences);
+        return new Outcome(false, all, states, followUp, Optional.empty(), differences, false);
     }
 
     /// Returns whether the plan has done its steps without a fault, but they were less than was
@@ -114,7 +120,7 @@ public record Outcome(
                 0,
                 new Remark(
                         first.tone(), Phrase.of("plan.undone", first.headline()), first.detail()));
-        return new Outcome(true, all, states, followUp, report, findings);
+        return new Outcome(true, all, states, followUp, report, findings, isRefused);
     }
 
     /// Returns the first remark, shortened for a notice; the dialog shows the full text and the

@@ -174,7 +174,7 @@ public final class PlanRunner {
     public Outcome run(PlannedChange plan, Consent consent, Progress progress) {
         var refusals = refusals(plan, consent);
         if (!refusals.isEmpty()) {
-            return Outcome.failed(refusals);
+            return Outcome.refused(refusals);
         }
         var claim = plan.claim();
         if (claim.isEmpty() || server == null) {
@@ -185,7 +185,7 @@ public final class PlanRunner {
                         server, InstantSource.system(), claim.get(), consent.reason(), ofRun)) {
             var refusal = lease.acquire(progress);
             if (refusal.isPresent()) {
-                return Outcome.failed(List.of(refusal.get()));
+                return Outcome.refused(List.of(refusal.get()));
             }
             var outcome = carryOut(plan, lease.guard(progress));
             return lease.isLost() && !outcome.isDone()
