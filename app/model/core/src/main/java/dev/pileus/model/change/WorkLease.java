@@ -1,5 +1,6 @@
 package dev.pileus.model.change;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import dev.pileus.api.Profile;
 import dev.pileus.api.Project;
 import dev.pileus.base.Retry;
@@ -45,6 +46,7 @@ final class WorkLease implements AutoCloseable {
             Retry.every(Duration.ofMillis(200)).within(Duration.ofSeconds(3));
 
     private static final Retry WAITING = Retry.every(Duration.ofSeconds(2));
+    private static final Retry UNREADABLE = WAITING.within(TERM);
 
     private final ServerApi server;
     private final InstantSource time;
@@ -69,7 +71,7 @@ final class WorkLease implements AutoCloseable {
     }
 
     /// Records the job, and returns why it must not begin; empty if it may. A backup waits instead,
-    /// and so does a rolling run for a backup, since no user is there to repeat them.
+    /// since no user may be there to repeat it.
     Optional<Remark> acquire(Progress progress) {
         work.setRunning(true);
         Optional<Remark> refusal;
@@ -108,12 +110,12 @@ final class WorkLease implements AutoCloseable {
                         .map(run -> run.refusal(time.instant()));
             }
             withdraw();
-            if (!waitsFor(rival.get())) {
+            if (work.claim().kind() != Kind.BACKUP) {
                 return rival.map(other -> other.refusal(time.instant()));
             }
             progress.tell(
                     Phrase.of("work.waiting", rival.get().title(), rival.get().attribution()), -1);
-            if (!WAITING.until(() -> progress.isStopped() || !hasToWait())
+            if (!WAITING.until(() -> progress.isStopped() || !hasToWait(progress))
                     || progress.isStopped()) {
                 return Optional.of(Remark.danger("plan.stopped"));
             }
@@ -174,12 +176,12 @@ final class WorkLease implements AutoCloseable {
                 .isPresent();
     }
 
-    private boolean waitsFor(WorkRecord rival) {
-        return work.claim().kind() == Kind.BACKUP || (ofRun && rival.claim().kind() == Kind.BACKUP);
-    }
-
-    private boolean hasToWait() {
-        return rival(profiles()).filter(this::waitsFor).isPresent();
+    /// A failed read, as in an election, ends the wait only once it has lasted for a whole term.
+    private boolean hasToWait(Progress progress) {
+        var rivalled = new AtomicBoolean();
+        UNREADABLE.run(
+                () -> rivalled.set(rival(profiles()).isPresent()), ClientException.class, _ -> !progress.isStopped());
+        return rivalled.get();
     }
 
     /// Uses `PATCH`, which unlike `PUT` notifies no other member, and so works while one is down.

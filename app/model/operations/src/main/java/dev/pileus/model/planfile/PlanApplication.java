@@ -1,5 +1,7 @@
 package dev.pileus.model.planfile;
 
+import dev.pileus.model.cluster.state.OwnWork;
+import dev.pileus.model.change.RefusedPlan;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlannedChange;
@@ -99,7 +101,8 @@ public final class PlanApplication {
         if (earlier.isPresent()) {
             return List.of(earlier.get());
         }
-        if (Consequences.areOfPlainWrite(file, facts)) {
+        // Other work only delays a plan, whose own obstacle says so.
+        if (Consequences.areOfPlainWrite(file, facts) || isHeldBack(plan, facts.image())) {
             return List.of();
         }
         var now = Consequences.of(file.request(), facts, messages);
@@ -116,6 +119,11 @@ public final class PlanApplication {
                                 Phrase.of(
                                         "planfile.differs", new Phrase.FullMoment(file.savedAt())),
                                 new Phrase.Joined("\n", lines)));
+    }
+
+    private static boolean isHeldBack(PlannedChange plan, ClusterImage image) {
+        return plan instanceof RefusedPlan refused
+                && refused.draft().claim().flatMap(OwnWork.of(image)::refusal).isPresent();
     }
 
     private static Stream<Phrase> lines(String key, List<Consequence> differences) {

@@ -1,5 +1,7 @@
 package dev.pileus.model.rolling;
 
+import dev.pileus.model.cluster.work.WorkRecords;
+import dev.pileus.model.cluster.work.WorkRecord;
 import dev.pileus.client.route.SshProblem;
 import dev.pileus.cloud.CephServices;
 import dev.pileus.model.change.Outcome;
@@ -77,6 +79,9 @@ final class FakeCluster implements ClusterAccess, HostJobs, InstantSource {
 
     /// What the read-back of an evacuation or restore finds; nothing is stated if it is empty.
     List<ResultFinding> findings = List.of();
+
+    /// What other consoles have recorded.
+    List<WorkRecord> work = List.of();
 
     final Set<String> withoutSsh = new HashSet<>();
     final Map<String, String> versions = new HashMap<>();
@@ -195,7 +200,7 @@ final class FakeCluster implements ClusterAccess, HostJobs, InstantSource {
             scene.interrupted(new Trouble.NoAnswer("waiting"));
         }
         extras.accept(ceph.mark(scene));
-        var image = scene.image().withObservation(statements);
+        var image = scene.image().withObservation(statements).withObservation(new WorkRecords(work));
         return new RunSurvey(image, Map.copyOf(errors), Map.of(), false)
                 .with(CephSurvey.take(ceph, image, this));
     }

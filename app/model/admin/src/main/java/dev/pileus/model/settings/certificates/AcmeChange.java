@@ -136,6 +136,7 @@ public record AcmeChange(
                     }
                 } catch (ClientException failure) {
                     if (failure.failure() instanceof Failure.UntrustedServer) {
+                        trust(plan.client().pin(), plan.client().authority());
                         return ResultFinding.notConfirmed(
                                 Phrase.of("certificate.acme.unknown"),
                                 Phrase.of("certificate.acme.unknown.detail"));

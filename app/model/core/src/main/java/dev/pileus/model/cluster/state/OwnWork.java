@@ -114,8 +114,11 @@ public final class OwnWork {
                                 .map(job -> job.refusal(image.takenAt())));
     }
 
-    /// Returns why a job must not begin now.
+    /// Returns why a job must not begin now. A backup is never refused, since it waits.
     public Optional<Remark> refusal(WorkClaim claim) {
+        if (claim.kind() == WorkClaim.Kind.BACKUP) {
+            return Optional.empty();
+        }
         var now = image.takenAt();
         return run.filter(one -> one.refuses(claim, now))
                 .map(one -> one.refusal(now))

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class WorkRecordTest {
     private static final Instant NOON = Instant.parse("2027-01-08T12:00:00Z");
-    private static final ConsoleProcess COLLEAGUE = new ConsoleProcess("admin@elsewhere", 7);
+    private static final ConsoleProcess COLLEAGUE = new ConsoleProcess("admin@elsewhere", 7, "boot");
 
     /// A claim is written as `KIND member peer instance service`, with `-` for none.
     @ParameterizedTest
@@ -57,7 +57,7 @@ class WorkRecordTest {
         var text =
                 """
                 {"id":"0000000a","claim":{"kind":"EVACUATION","members":["m1"],"peers":["m2"],
-                "instances":["a"],"services":["web"]},"console":{"owner":"admin@elsewhere","pid":7},
+                "instances":["a"],"services":["web"]},"console":{"owner":"admin@elsewhere","pid":7,"system":"boot"},
                 "reason":"new memory","since":"2027-01-08T12:00:00Z","until":"2027-01-08T12:00:00Z"}
                 """;
 
@@ -86,6 +86,13 @@ class WorkRecordTest {
         var dead = new ConsoleProcess(ConsoleProcess.current().owner(), Integer.MAX_VALUE);
 
         assertThat(record("EVACUATION m1 - - -", dead).isVoid(NOON)).isTrue();
+    }
+
+    @Test
+    void theRecordOfAnotherSystemWithThisNameIsNotVoid() {
+        var clone = new ConsoleProcess(ConsoleProcess.current().owner(), Integer.MAX_VALUE, "other");
+
+        assertThat(record("EVACUATION m1 - - -", clone).isVoid(NOON)).isFalse();
     }
 
     private static WorkRecord record(String claim, ConsoleProcess console) {

@@ -1,5 +1,6 @@
 package dev.pileus.model.rolling.plan;
 
+import dev.pileus.model.cluster.work.WorkRecords;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Operation;
 import dev.pileus.model.cluster.InstanceKey;
@@ -59,7 +60,10 @@ public final class GateRules {
 
     public Gates beforeUpdate() {
         beforePreparation();
-        return ifReadable(() -> idle(survey.tasks()));
+        return ifReadable(() -> {
+ idle(survey.tasks());
+ noOtherWork();
+});
     }
 
     /// Checks that all members are online and healthy after an update. A member serves the API some
@@ -76,6 +80,7 @@ public final class GateRules {
     public Gates beforeTurn(List<String> turn) {
         return ifReadable(() -> {
             answer(turn);
+            noOtherWork();
             quorum(turn);
             othersBack(turn);
             var leaving =
@@ -96,6 +101,7 @@ public final class GateRules {
     public Gates beforeAction(List<String> acting, List<String> turn) {
         return ifReadable(() -> {
             answer(acting);
+            noOtherWork();
             if (gates.request().job().evacuates()) {
                 acting.forEach(this::evacuated);
                 idle(acting.stream().flatMap(name -> survey.operations(name).stream()).toList());
@@ -109,6 +115,7 @@ public final class GateRules {
     public Gates beforeRestore(String member) {
         return ifReadable(() -> {
             answer(List.of(member));
+            noOtherWork();
             if (survey.status(member).inMaintenance()) {
                 new CapacityRules(gates).restore(member);
             }
@@ -133,6 +140,14 @@ public final class GateRules {
             rules.run();
         }
         return gates;
+    }
+
+    /// Waits for the jobs of other consoles, such as a backup, which the next step could break.
+    private void noOtherWork() {
+        for (var work : WorkRecords.in(survey.image())) {
+            var text = work.refusal(survey.image().takenAt()).sentences();
+            gates.add(Gate.open(Gate.Kind.CLUSTER, text));
+        }
     }
 
     private void answer(List<String> members) {
