@@ -1,5 +1,8 @@
 package dev.pileus.domain.transfer;
 
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import dev.pileus.api.ApiException;
 import dev.pileus.domain.storage.PoolVolume;
 import dev.pileus.domain.storage.VolumeName;
@@ -17,6 +20,9 @@ import java.util.SequencedMap;
 final class Resumptions {
     /// The status with which the source refuses to resume a pull.
     static final int GONE = 410;
+
+    /// How long a sender is kept, whose index may take much room on the disk.
+    private static final Executor AT_EXPIRY = CompletableFuture.delayedExecutor(1, TimeUnit.HOURS);
 
     private static final int MOST_SENDERS = 32;
     private static final int MOST_RECEIPTS = 256;
@@ -36,6 +42,7 @@ final class Resumptions {
     void keepOrClose(String pull, Outgoing sender) {
         if (sender.suspend()) {
             keep(pull, sender);
+            AT_EXPIRY.execute(() -> drop(pull));
         } else {
             sender.close();
         }
@@ -46,6 +53,10 @@ final class Resumptions {
         if (senders.size() > MOST_SENDERS) {
             senders.pollFirstEntry().getValue().close();
         }
+    }
+
+    private synchronized void drop(String pull) {
+        Optional.ofNullable(senders.remove(pull)).ifPresent(Outgoing::close);
     }
 
     /// Removes and returns the sender of an earlier pull.
