@@ -1,5 +1,6 @@
 package dev.pileus.model.members;
 
+import dev.pileus.model.members.maintenance.VolumeNamesakes;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.model.change.Footprint;
 import dev.pileus.model.change.Need;
@@ -86,8 +87,9 @@ public sealed interface MemberRequest extends PlanRequest {
         public PlannedChange draft(PlanFacts facts) {
             var image = ReplicaReadiness.inform(facts);
             var forecast = EvacuationForecast.of(image, member, mode, facts.remote(), staying);
-            var large = CarriedVolumeSizes.effects(facts, forecast, this::leaving);
-            var plan = MaintenancePlan.evacuation(image, forecast, facts.commands(), large);
+            var notes = new ArrayList<>(CarriedVolumeSizes.effects(facts, forecast, this::leaving));
+            notes.addAll(VolumeNamesakes.effects(image, forecast));
+            var plan = MaintenancePlan.evacuation(image, forecast, facts.commands(), notes);
             return cannotStay(image)
                     .map(reason -> RefusedPlan.of(plan, reason))
                     .orElseGet(() -> plan.orRefused(image));

@@ -210,6 +210,7 @@ public final class Mover {
                             || capabilities.instances().movesByRenaming();
             var found = prepareStop(part, hasCopies);
             if (found.isUp()) {
+                InstanceStop.resumeIfPaused(context, found);
                 running.add(ShutdownLimit.forMove(found));
             }
         }

@@ -233,6 +233,9 @@ class MoveFailuresIT {
 
         assertRuns("app", "m2");
         assertThat(trial.instance("app").lastUsedAt()).isEqualTo(started);
+        assertThat(trial.plan(MoveTrial.evacuation("m2")).effects(trial.image()))
+                .map(effect -> MoveTrial.ENGLISH.text(effect.cause().reason()))
+                .anyMatch(reason -> reason.contains("default/rows also exists on m1, m3"));
         removeWithVolume("m2");
         targets.forEach(member -> volume("delete", member));
     }
@@ -279,6 +282,18 @@ class MoveFailuresIT {
         assertRuns("db", "m2");
         assertThat(trial.instance("db").config()).containsEntry("boot.autostart", "true");
         removeWithVolume("m2");
+    }
+
+    @Test
+    void pausedInstancesAreResumedForTheirShutdown() {
+        cluster.launch("leaves", "m2");
+        cluster.launch("stays", "m2", "-c", "cluster.evacuate=stop");
+        cluster.client("pause", "leaves", "stays");
+
+        assertThat(trial.succeed(MoveTrial.evacuation("m2"))).doesNotContain("force");
+
+        assertThat(trial.instance("leaves").isRunning()).isTrue();
+        assertThat(trial.instance("stays").isUp()).isFalse();
     }
 
     private void volume(String verb, String member) {

@@ -1,5 +1,6 @@
 package dev.pileus.model.change.power;
 
+import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceState.InstanceStateChange;
 import dev.pileus.api.StatusCode;
 import dev.pileus.base.Deadline;
@@ -60,6 +61,14 @@ public final class InstanceStop {
         }
     }
 
+    /// Resumes a paused instance, which could not see the signal to shut down.
+    public static void resumeIfPaused(StepContext context, Instance found) {
+        if (found.statusCode() == StatusCode.FROZEN) {
+            var resume = new InstanceStateChange("unfreeze", 0, false, false);
+            context.finish(context.server().instances().change(found.project(), found.name(), resume), SERVER_TIMEOUT);
+        }
+    }
+
     /// Goes on if the request fails but the instance is down, which would otherwise stay stopped.
     /// That is a difference too, since nothing tells whether the guest has finished its shutdown.
     private static void forceAfterLimit(StepContext context, ShutdownLimit limit) {
@@ -86,7 +95,9 @@ public final class InstanceStop {
         if (stopped.getAsBoolean()) {
             return true;
         }
-        context.forcedStops().ignoredShutdown(limit.instance());
+        if (!context.isStopped()) {
+            context.forcedStops().ignoredShutdown(limit.instance());
+        }
         return false;
     }
 

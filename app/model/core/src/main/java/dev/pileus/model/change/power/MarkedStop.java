@@ -70,6 +70,7 @@ public record MarkedStop(StepContext context, InstanceKey instance) {
             mark(found, purpose);
         }
         try {
+            InstanceStop.resumeIfPaused(context, found);
             InstanceStop.shutDown(context, limit);
         } catch (ClientException | FailedException failure) {
             endMark();
