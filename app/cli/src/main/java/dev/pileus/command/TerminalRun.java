@@ -55,7 +55,8 @@ final class TerminalRun implements PlannedChange.Progress {
         }
     }
 
-    /// Returns the exit status that tells a refusal, a failure, a difference and an unread result apart.
+    /// Returns the exit status that tells a refusal, a failure, a difference and an unread result
+    /// apart.
     static int status(Outcome result) {
         if (result.isDone()) {
             return 0;

@@ -82,7 +82,8 @@ class TwoConsolesIT {
                         });
 
                 var results = runs.stream().map(CompletableFuture::join).toList();
-                assertPromisesKept(pair + " after " + offset + ": " + results, pair, results, watcher);
+                assertPromisesKept(
+                        pair + " after " + offset + ": " + results, pair, results, watcher);
             }
         }
     }
@@ -138,7 +139,12 @@ class TwoConsolesIT {
                 .forEach(member -> succeed(cluster, "restore " + member.serverName()));
         Stream.of("web-1 m1", "web-2 m2", "app m3")
                 .map(place -> place.split(" ", -1))
-                .filter(place -> !watcher.instances().get("default", place[0]).value().location().equals(place[1]))
+                .filter(place ->
+                        !watcher.instances()
+                                .get("default", place[0])
+                                .value()
+                                .location()
+                                .equals(place[1]))
                 .forEach(place -> succeed(cluster, "move " + place[0] + " --to " + place[1]));
     }
 

@@ -59,6 +59,7 @@ final class CommandLineOptions {
               history             Search and export what the console has recorded.
               login               Log in by single sign-on.
               logout              End that login.
+              accept-certificate  Accept the new certificate of a cluster.
               completion          Print the completion script for bash or zsh.
               sandbox             Start, extend, show or stop the sandbox.
               engine              Run and administer members of the Pileus engine (Linux only).

@@ -1,9 +1,5 @@
 package dev.pileus.desktop.change;
 
-import dev.pileus.model.cluster.work.WorkClaim;
-import dev.pileus.model.change.Consent;
-import javafx.scene.control.TextFormatter;
-import javafx.scene.control.TextField;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
@@ -12,6 +8,7 @@ import dev.pileus.desktop.shell.WindowNotice;
 import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.backup.job.BackupAge;
 import dev.pileus.model.backup.job.BackupWatch;
+import dev.pileus.model.change.Consent;
 import dev.pileus.model.change.PlanSheet;
 import dev.pileus.model.change.PlanSheet.State;
 import dev.pileus.model.change.PlannedChange;
@@ -21,6 +18,7 @@ import dev.pileus.model.change.briefing.Briefing;
 import dev.pileus.model.change.briefing.PlanBriefings;
 import dev.pileus.model.change.briefing.ResultBriefings;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.work.WorkClaim;
 import dev.pileus.model.instances.StartRemedy;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -45,6 +43,8 @@ import javafx.scene.control.ProgressBar;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
+import javafx.scene.control.TextField;
+import javafx.scene.control.TextFormatter;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
@@ -147,7 +147,9 @@ final class PlanDialogController {
         modes.getSelectionModel().selectFirst();
         Widgets.show(progressArea, false);
         reasonTitle.setLabelFor(reason);
-        reason.setTextFormatter(new TextFormatter<>(edit -> edit.getControlNewText().length() > Consent.LONGEST_REASON ? null : edit));
+        reason.setTextFormatter(
+                new TextFormatter<>(edit ->
+                        edit.getControlNewText().length() > Consent.LONGEST_REASON ? null : edit));
         run.disableProperty()
                 .bind(
                         possible.not()
@@ -250,7 +252,9 @@ final class PlanDialogController {
         subtitle.setText(sheet.subtitle());
         Widgets.show(subtitle, !sheet.subtitle().isEmpty());
         rows.show(sheet);
-        Widgets.show(reasonRow, execution.isEmpty() && change.claim().filter(WorkClaim::takesReason).isPresent());
+        Widgets.show(
+                reasonRow,
+                execution.isEmpty() && change.claim().filter(WorkClaim::takesReason).isPresent());
         showBriefing(change, sheet);
         showApproval(
                 host.productionQuestion()

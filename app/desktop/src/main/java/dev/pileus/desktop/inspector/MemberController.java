@@ -221,7 +221,9 @@ final class MemberController {
     private static List<Fact> facts(MemberImage image, ClusterImage cluster) {
         var member = image.member();
         return List.of(
-                new Fact("inspector.work", OwnWork.of(cluster).attribution(image).orElse(Phrase.verbatim(""))),
+                new Fact(
+                        "inspector.work",
+                        OwnWork.of(cluster).attribution(image).orElse(Phrase.verbatim(""))),
                 Fact.of("inspector.address", member.url()),
                 Fact.of("inspector.roles", String.join(", ", member.roles())),
                 Fact.of("inspector.domain", member.failureDomain()),

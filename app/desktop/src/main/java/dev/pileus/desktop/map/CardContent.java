@@ -63,15 +63,31 @@ record CardContent(
     /// @param diagnosed whether the name and the message are those of a diagnosis
     /// @param work who works on the member or has evacuated it, since when, and why
     record Presence(
-            Tone tone, Phrase name, Reachability reachability, boolean current, boolean diagnosed, Optional<Phrase> work) {
+            Tone tone,
+            Phrase name,
+            Reachability reachability,
+            boolean current,
+            boolean diagnosed,
+            Optional<Phrase> work) {
         static Presence of(MemberImage member, MemberStanding standing, boolean current) {
             return new Presence(
-                    standing.tone(), standing.name(), member.reachability(), current, false, Optional.empty());
+                    standing.tone(),
+                    standing.name(),
+                    member.reachability(),
+                    current,
+                    false,
+                    Optional.empty());
         }
 
         static Presence of(MemberImage member, OwnWork work, boolean current) {
             var standing = MemberStanding.of(member, work);
-            return new Presence(standing.tone(), standing.name(), member.reachability(), current, false, work.attribution(member));
+            return new Presence(
+                    standing.tone(),
+                    standing.name(),
+                    member.reachability(),
+                    current,
+                    false,
+                    work.attribution(member));
         }
     }
 
@@ -109,7 +125,9 @@ record CardContent(
                         remark.tone(),
                         remark.headline(),
                         plain.presence.reachability(),
-false, true, Optional.empty()),
+                        false,
+                        true,
+                        Optional.empty()),
                 plain.badges,
                 plain.home,
                 plain.groups,
@@ -195,9 +213,7 @@ false, true, Optional.empty()),
                                                                 member.name(), List.of()),
                                                         image),
                                                 tight,
-                                                Presence.of(
-                                                        member,
-                                                        work, current)),
+                                                Presence.of(member, work, current)),
                                 (first, second) -> first,
                                 LinkedHashMap::new));
     }

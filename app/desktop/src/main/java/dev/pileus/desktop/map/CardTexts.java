@@ -169,8 +169,8 @@ final class CardTexts {
     }
 
     /// Returns the server's status message, localized if it is a known one. Omits it where it
-    /// contradicts the member's reachability. The work of a console takes its place, unless the member
-    /// is missing.
+    /// contradicts the member's reachability. The work of a console takes its place, unless the
+    /// member is missing.
     String message(CardContent card) {
         if (card.presence().work().isPresent() && !card.isMissing()) {
             return work(card);

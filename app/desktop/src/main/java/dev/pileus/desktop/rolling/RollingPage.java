@@ -1,14 +1,14 @@
 package dev.pileus.desktop.rolling;
 
-import dev.pileus.model.rolling.state.RunMarker;
-import dev.pileus.model.cluster.state.OwnWork;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.change.RemarkBox;
 import dev.pileus.desktop.rolling.RollingNodes.Slot;
 import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.desktop.wizards.StepsBar;
+import dev.pileus.model.cluster.state.OwnWork;
 import dev.pileus.model.rolling.report.RunSummary;
 import dev.pileus.model.rolling.report.RunWords;
+import dev.pileus.model.rolling.state.RunMarker;
 import dev.pileus.model.rolling.state.RunState;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
@@ -208,14 +208,14 @@ final class RollingPage {
         return OwnWork.of(image).run().map(run -> run.account(image.takenAt()));
     }
 
-    /// Shows refused requests, the run of another console, and why
-    /// no run can start.
+    /// Shows refused requests, the run of another console, and why no run can start.
     private void showRemarks(Optional<RunState> run) {
         var all = new ArrayList<>(session.problems.get());
         var marker = session.foreignMarker();
         marker.flatMap(_ -> progress()).ifPresent(all::add);
         marker.map(RunMarker::remark)
-                .ifPresent(held -> all.add(new Remark(Tone.NEUTRAL, held.headline(), held.detail())));
+                .ifPresent(
+                        held -> all.add(new Remark(Tone.NEUTRAL, held.headline(), held.detail())));
         if (run.map(RunState::hasEnded).orElse(true)) {
             context.hindrance().ifPresent(why -> all.add(new Remark(Tone.NEUTRAL, why)));
         }

@@ -1,8 +1,5 @@
 package dev.pileus.domain.transfer;
 
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import dev.pileus.api.ApiException;
 import dev.pileus.domain.storage.PoolVolume;
 import dev.pileus.domain.storage.VolumeName;
@@ -12,6 +9,9 @@ import dev.pileus.domain.transfer.VolumeDifferences.Outgoing;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 
 /// Remembers this member's latest pulls, so that a refresh is one more pass of the same transfer,
 /// as in a running move. The source keeps its sender, whose index describes the copy. The receiver

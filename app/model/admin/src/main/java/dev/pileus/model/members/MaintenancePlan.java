@@ -1,7 +1,7 @@
 package dev.pileus.model.members;
 
-import dev.pileus.model.change.Affected;
 import dev.pileus.client.ClientException;
+import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.ErrorTexts;
 import dev.pileus.model.change.Outcome;

@@ -1,6 +1,5 @@
 package dev.pileus.model.members;
 
-import dev.pileus.model.members.maintenance.VolumeNamesakes;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.model.change.Footprint;
 import dev.pileus.model.change.Need;
@@ -24,6 +23,7 @@ import dev.pileus.model.forecast.status.InstanceTexts;
 import dev.pileus.model.instances.move.ReplicaReadiness;
 import dev.pileus.model.members.maintenance.CarriedVolumeSizes;
 import dev.pileus.model.members.maintenance.DisplacedInstances;
+import dev.pileus.model.members.maintenance.VolumeNamesakes;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

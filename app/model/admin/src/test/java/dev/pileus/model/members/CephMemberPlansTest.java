@@ -45,7 +45,7 @@ class CephMemberPlansTest {
 
     private final FakeCeph ceph = new FakeCeph("m1", "m2", "m3", "m4");
     private final Scene scene = ceph.mark(Scene.of(Software.INCUS_NEWEST, "m1", "m2", "m3", "m4"));
-    private final Script server = Script.start();
+    private final Script server = Script.start().acceptsWork();
     private final ServerClient client = server.client();
     private boolean cancelsInDrain;
 
@@ -118,7 +118,9 @@ class CephMemberPlansTest {
     }
 
     private List<String> writes() {
-        return server.requests().stream().filter(one -> !one.startsWith("GET")).toList();
+        return server.requests().stream()
+                .filter(one -> !one.startsWith("GET") && !one.contains("pileus-work-"))
+                .toList();
     }
 
     @Test

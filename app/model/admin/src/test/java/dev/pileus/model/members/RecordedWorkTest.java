@@ -79,6 +79,12 @@ class RecordedWorkTest {
     }
 
     @Test
+    void theRecordOfARemovalEndsWithItsMember() {
+        assertThat(WorkRecords.in(during(WorkClaim.of(Kind.REMOVAL, "m4"), 60))).hasSize(1);
+        assertThat(WorkRecords.in(during(WorkClaim.of(Kind.REMOVAL, "gone"), 60))).isEmpty();
+    }
+
+    @Test
     void aMemberIsNotSafeToRebootWhileInstancesMayArrive() {
         assertThat(MemberVerdict.of(idle, "m3").answer()).isEqualTo(MemberVerdict.Answer.NOW);
 

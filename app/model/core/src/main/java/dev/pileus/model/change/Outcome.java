@@ -30,7 +30,7 @@ public record Outcome(
         Optional<FollowUp> followUp,
         Optional<ResultReport> report,
         List<ResultFinding> findings,
- boolean isRefused) {
+        boolean isRefused) {
     private static final int MAX_DETAIL = 600;
 
     /// The characters kept at the end of a longer detail, where servers put the cause.
@@ -59,7 +59,8 @@ public record Outcome(
     }
 
     static Outcome refused(List<Remark> reasons) {
-        return new Outcome(false, reasons, Map.of(), Optional.empty(), Optional.empty(), List.of(), true);
+        return new Outcome(
+                false, reasons, Map.of(), Optional.empty(), Optional.empty(), List.of(), true);
     }
 
     /// Returns the outcome of a completed plan after its read-back, which decides whether it is
@@ -72,12 +73,14 @@ public record Outcome(
                 states,
                 followUp,
                 silent ? Optional.empty() : Optional.of(read),
-                read.findings(), false);
+                read.findings(),
+                false);
     }
 
     /// Returns this outcome with another offer in place of its own.
     public Outcome withFollowUp(FollowUp other) {
-        return new Outcome(isDone, remarks, states, Optional.of(other), report, findings, isRefused);
+        return new Outcome(
+                isDone, remarks, states, Optional.of(other), report, findings, isRefused);
     }
 
     Outcome withRemark(Remark further) {

@@ -1,6 +1,6 @@
 package dev.pileus.model.change;
 
-import java.util.concurrent.atomic.AtomicBoolean;
+import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Profile;
 import dev.pileus.api.Project;
 import dev.pileus.base.Retry;
@@ -28,6 +28,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -100,9 +101,7 @@ final class WorkLease implements AutoCloseable {
         while (true) {
             write();
             var profiles = GIVING_WAY.poll(this::profiles, found -> !isGivenWay(found));
-            WorkRecords.among(profiles).all().stream()
-                    .filter(other -> other.isVoid(time.instant()))
-                    .forEach(this::delete);
+            WorkRecords.among(profiles).all().stream().filter(this::hasEnded).forEach(this::delete);
             var rival = rival(profiles);
             if (rival.isEmpty()) {
                 return RunProgress.among(profiles)
@@ -156,11 +155,20 @@ final class WorkLease implements AutoCloseable {
         return WorkRecords.among(profiles).all().stream().filter(this::isRival).findFirst();
     }
 
+    private boolean hasEnded(WorkRecord other) {
+        return !other.id().equals(work.id())
+                && (other.isVoid(time.instant()) || other.isCompletedRemoval(this::members));
+    }
+
+    private List<String> members() {
+        return server.members().list().stream().map(ClusterMember::serverName).toList();
+    }
+
     /// No backup is held up by a console that may be gone.
     private boolean isRival(WorkRecord other) {
         var now = time.instant();
         if (other.id().equals(work.id())
-                || other.isVoid(now)
+                || hasEnded(other)
                 || (work.claim().kind() == Kind.BACKUP && other.isOverdue(now))) {
             return false;
         }
@@ -180,7 +188,9 @@ final class WorkLease implements AutoCloseable {
     private boolean hasToWait(Progress progress) {
         var rivalled = new AtomicBoolean();
         UNREADABLE.run(
-                () -> rivalled.set(rival(profiles()).isPresent()), ClientException.class, _ -> !progress.isStopped());
+                () -> rivalled.set(rival(profiles()).isPresent()),
+                ClientException.class,
+                _ -> !progress.isStopped());
         return rivalled.get();
     }
 

@@ -93,6 +93,11 @@ public final class Script implements AutoCloseable {
         return says(path, "sync", metadata);
     }
 
+    /// Lets a plan record its work in a cluster that has no other.
+    public Script acceptsWork() {
+        return answers("POST /1.0/profiles", "{}").answers("GET /1.0/profiles", "[]");
+    }
+
     /// Answers with a file.
     public Script sends(String path, byte[] content) {
         return then(

@@ -17,7 +17,16 @@ public final class MarkedImages {
     public static RunProgress turn(
             RunProgress.Stage stage, String member, boolean paused, Instant since) {
         return new RunProgress(
-                "me@here", stage, List.of(member), List.of(), List.of(), 1, 3, paused, since, since.plusSeconds(600));
+                "me@here",
+                stage,
+                List.of(member),
+                List.of(),
+                List.of(),
+                1,
+                3,
+                paused,
+                since,
+                since.plusSeconds(600));
     }
 
     public static ClusterImage locked(ClusterImage image, Map<String, String> config) {

@@ -1,15 +1,15 @@
 package dev.pileus.model.planfile;
 
-import dev.pileus.model.cluster.state.OwnWork;
-import dev.pileus.model.change.RefusedPlan;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.Planner;
+import dev.pileus.model.change.RefusedPlan;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.power.StopMarks;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.state.OwnWork;
 import dev.pileus.model.connections.KnownClusters;
 import dev.pileus.model.planfile.SavedPlan.Consequence;
 import dev.pileus.model.resources.edits.ConfigChange;

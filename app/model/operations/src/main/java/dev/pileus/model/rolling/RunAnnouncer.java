@@ -1,6 +1,5 @@
 package dev.pileus.model.rolling;
 
-import java.util.ArrayList;
 import dev.pileus.model.cluster.state.RunProgress;
 import dev.pileus.model.cluster.state.RunProgress.Stage;
 import dev.pileus.model.connections.WorkEvents.WorkEvent;
@@ -15,6 +14,7 @@ import dev.pileus.model.text.RefusedException;
 import dev.pileus.model.text.Tone;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -99,7 +99,11 @@ final class RunAnnouncer {
         var turn =
                 Names.ofMembers(
                         run.inTurn().stream().filter(one -> one.needs(Step.SETTLE)).toList());
-        var done = run.members().stream().filter(member -> !member.needs(Step.SETTLE)).map(MemberRun::name).toList();
+        var done =
+                run.members().stream()
+                        .filter(member -> !member.needs(Step.SETTLE))
+                        .map(MemberRun::name)
+                        .toList();
         var waiting = new ArrayList<>(Names.ofMembers(run.members()));
         waiting.removeAll(Set.copyOf(done));
         waiting.removeAll(turn);
@@ -107,7 +111,9 @@ final class RunAnnouncer {
         return new RunProgress(
                 progress == null ? context.holder().get() : progress.holder(),
                 stage,
-                turn, done, waiting,
+                turn,
+                done,
+                waiting,
                 run.completed() + turn.size(),
                 run.members().size(),
                 paused,

@@ -26,7 +26,7 @@ class HealthReportTest {
         var report = cluster.with(scene -> scene.running("m1", "web")).report();
 
         assertThat(report.verdict()).isEqualTo(HealthReport.Verdict.FINE);
-        assertThat(said(report.tally())).isEqualTo("25 checks passed · 9 do not apply");
+        assertThat(said(report.tally())).isEqualTo("26 checks passed · 9 do not apply");
     }
 
     @Test
@@ -57,9 +57,9 @@ class HealthReportTest {
                         HealthChecks.evaluate(
                                 ClusterImage.nothing(), HealthSurvey.NONE, HealthScene.NOW))) {
             assertThat(report.verdict()).isEqualTo(HealthReport.Verdict.UNCHECKED);
-            assertThat(report.unchecked()).hasSize(34);
+            assertThat(report.unchecked()).hasSize(35);
             assertThat(said(report.headline()))
-                    .isEqualTo("Health is not fully known: 34 checks could not run.");
+                    .isEqualTo("Health is not fully known: 35 checks could not run.");
         }
     }
 

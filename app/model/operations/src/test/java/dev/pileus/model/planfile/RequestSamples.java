@@ -45,19 +45,19 @@ final class RequestSamples {
     /// none. The instance `web` is on m2; the other instances and the volumes are on m1.
     private static final String OCCUPIED =
             """
-            m1: group-create instance-rename member-add-to-group member-evacuate-stop
+            m1: group-create instance-rename member-add-to-group
             m1: volume-create volume-resize volume-revert volume-snapshot
             m2: archive-export archive-import-instance archive-import-volume iso-upload
-            m2: config-of-member member-edit member-evacuate member-set-domain
+            m2: config-of-member member-edit member-set-domain
             m2: copy-publish copy-rebuild copy-to-pool copy-to-project
             m2: instance-revert instance-snapshot
             m3: instance-create
-            m4: member-restore
             m1 m2: instance-delete volume-copy volume-move
             m1 m3: group-edit
             m2 m3: copy-from-snapshot instance-move
             m1 m2 m3 m4: definition-define-network definition-define-pool member-remove
             m1 m2 m3 m4: definition-delete-network definition-delete-storage-pool
+            m1 m2 m3 m4: member-evacuate member-evacuate-stop member-restore
             """;
 
     /// The worst that each sample does to users. A new sample needs an entry.
@@ -87,7 +87,7 @@ final class RequestSamples {
             NONE resource-create resource-delete resource-edit restore schedule settings
             NONE settings-healing tags volume-attach volume-copy volume-create volume-detach
             NONE volume-move volume-resize volume-snapshot volume-transfer
-            NONE warning-acknowledge warning-delete
+            NONE release warning-acknowledge warning-delete
             """;
 
     /// A request with the facts for its plan.
@@ -248,7 +248,7 @@ final class RequestSamples {
                         .with(join, JoinScene.plan(join, sources, image))
                         .with(replace, JoinScene.plan(replace, sources, image));
         return List.of(
-                new Sample("join", join, facts, Set.of(), true),
+                new Sample("join", join, facts, Set.of("m1", "m2", "m3"), true),
                 new Sample("replace", replace, facts, Set.of("m1", "m2", "m3"), true));
     }
 

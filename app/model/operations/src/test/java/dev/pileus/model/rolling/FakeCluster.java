@@ -1,7 +1,5 @@
 package dev.pileus.model.rolling;
 
-import dev.pileus.model.cluster.work.WorkRecords;
-import dev.pileus.model.cluster.work.WorkRecord;
 import dev.pileus.client.route.SshProblem;
 import dev.pileus.cloud.CephServices;
 import dev.pileus.model.change.Outcome;
@@ -12,6 +10,8 @@ import dev.pileus.model.change.readback.ResultReport;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.cluster.state.RunProgress;
+import dev.pileus.model.cluster.work.WorkRecord;
+import dev.pileus.model.cluster.work.WorkRecords;
 import dev.pileus.model.connections.SavedConnection.ConnectionMark;
 import dev.pileus.model.connections.WorkEvents.WorkEvent;
 import dev.pileus.model.forecast.FakeCeph;
@@ -200,7 +200,8 @@ final class FakeCluster implements ClusterAccess, HostJobs, InstantSource {
             scene.interrupted(new Trouble.NoAnswer("waiting"));
         }
         extras.accept(ceph.mark(scene));
-        var image = scene.image().withObservation(statements).withObservation(new WorkRecords(work));
+        var image =
+                scene.image().withObservation(statements).withObservation(new WorkRecords(work));
         return new RunSurvey(image, Map.copyOf(errors), Map.of(), false)
                 .with(CephSurvey.take(ceph, image, this));
     }

@@ -4,12 +4,12 @@ import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.ties.VolumeGroup;
 import dev.pileus.model.forecast.maintenance.EvacuationForecast;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;
-import dev.pileus.model.cluster.MemberImage;
 
 /// Names the instances that an evacuation leaves behind because every other member has a volume of
 /// the name that they would take along.
@@ -36,7 +36,9 @@ public final class VolumeNamesakes {
                 if (volume.holders(image.definitions()).containsAll(others)) {
                     effects.add(
                             Effect.of(Effect.Kind.NOTE, Affected.of(key), "move.namesake")
-                                    .because(Phrase.of("move.namesake.why", volume.title(), holders)));
+                                    .because(
+                                            Phrase.of(
+                                                    "move.namesake.why", volume.title(), holders)));
                 }
             }
         }

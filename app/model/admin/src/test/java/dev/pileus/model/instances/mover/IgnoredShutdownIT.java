@@ -3,11 +3,11 @@ package dev.pileus.model.instances.mover;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.model.change.Outcome;
 import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.move.MoveMark;
 import dev.pileus.model.members.MemberRequest;
+import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.IncusCluster;
 import dev.pileus.testkit.RealIncus;
 import java.time.Duration;

@@ -41,7 +41,7 @@ class LostAnswersTest {
 
     @BeforeEach
     void start() throws Exception {
-        server = Script.start();
+        server = Script.start().acceptsWork();
     }
 
     @AfterEach

@@ -65,7 +65,9 @@ public final class InstanceStop {
     public static void resumeIfPaused(StepContext context, Instance found) {
         if (found.statusCode() == StatusCode.FROZEN) {
             var resume = new InstanceStateChange("unfreeze", 0, false, false);
-            context.finish(context.server().instances().change(found.project(), found.name(), resume), SERVER_TIMEOUT);
+            context.finish(
+                    context.server().instances().change(found.project(), found.name(), resume),
+                    SERVER_TIMEOUT);
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.pileus.model.cluster.state;
 
-import java.util.List;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.work.WorkClaim;
@@ -9,6 +8,7 @@ import dev.pileus.model.cluster.work.WorkRecords;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
+import java.util.List;
 import java.util.Optional;
 
 /// What consoles are doing to a cluster: their recorded jobs, a rolling maintenance, and the
@@ -131,9 +131,7 @@ public final class OwnWork {
 
     /// Returns the job that is changing the state of a member, such as its evacuation.
     public Optional<WorkRecord> jobOn(String member) {
-        return jobs.stream()
-                .filter(job -> job.claim().members().contains(member))
-                .findFirst();
+        return jobs.stream().filter(job -> job.claim().members().contains(member)).findFirst();
     }
 
     /// Returns who works on a member or has evacuated it, since when, and why.

@@ -29,8 +29,8 @@ public record RunProgress(
         String holder,
         Stage stage,
         List<String> members,
- List<String> done,
- List<String> waiting,
+        List<String> done,
+        List<String> waiting,
         int position,
         int total,
         boolean paused,
@@ -47,8 +47,8 @@ public record RunProgress(
 
     public RunProgress {
         members = List.copyOf(members);
- done = List.copyOf(done);
- waiting = List.copyOf(waiting);
+        done = List.copyOf(done);
+        waiting = List.copyOf(waiting);
     }
 
     /// What the run is doing.
@@ -97,7 +97,9 @@ public record RunProgress(
             return new RunProgress(
                     holder,
                     Stage.valueOf(value.apply("stage")),
-names(value.apply("members")), names(value.apply("done")), names(value.apply("waiting")),
+                    names(value.apply("members")),
+                    names(value.apply("done")),
+                    names(value.apply("waiting")),
                     Integer.parseInt(value.apply("position")),
                     Integer.parseInt(value.apply("total")),
                     Boolean.parseBoolean(value.apply("paused")),
@@ -105,7 +107,16 @@ names(value.apply("members")), names(value.apply("done")), names(value.apply("wa
                     Instant.parse(value.apply("until")));
         } catch (IllegalArgumentException | DateTimeException unreadable) {
             return new RunProgress(
-                    holder, Stage.UNKNOWN, List.of(), List.of(), List.of(), 0, 0, false, Instant.EPOCH, Instant.MAX);
+                    holder,
+                    Stage.UNKNOWN,
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    0,
+                    0,
+                    false,
+                    Instant.EPOCH,
+                    Instant.MAX);
         }
     }
 
@@ -122,7 +133,10 @@ names(value.apply("members")), names(value.apply("done")), names(value.apply("wa
                 stage.name(),
                 KEY + "members",
                 String.join("/", members),
-                KEY + "done", String.join("/", done), KEY + "waiting", String.join("/", waiting),
+                KEY + "done",
+                String.join("/", done),
+                KEY + "waiting",
+                String.join("/", waiting),
                 KEY + "position",
                 Integer.toString(position),
                 KEY + "total",

@@ -1,11 +1,11 @@
 package dev.pileus.model.cluster.work;
 
-import java.nio.file.Files;
 import dev.pileus.base.LimitedInput;
 import dev.pileus.base.ProcessVariables;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
@@ -42,7 +42,9 @@ public record ConsoleProcess(String owner, long pid, String system) {
 
     /// Returns whether the process is known to have ended: it was on this system, which lacks it.
     public boolean hasEnded() {
-        return owner.equals(current().owner) && system.equals(SYSTEM) && ProcessHandle.of(pid).isEmpty();
+        return owner.equals(current().owner)
+                && system.equals(SYSTEM)
+                && ProcessHandle.of(pid).isEmpty();
     }
 
     private static String readSystem() {

@@ -1,6 +1,5 @@
 package dev.pileus.model.cluster.work;
 
-import java.util.List;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Json;
 import dev.pileus.api.Profile;
@@ -9,11 +8,14 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
@@ -54,7 +56,8 @@ public record WorkRecord(
     /// Reads a profile; empty if it is no record. An unreadable one is of an unknown kind.
     public static Optional<WorkRecord> of(Profile profile) {
         // LXD 5.0 names no project.
- if (!isProfile(profile.name()) || !List.of("", Project.DEFAULT).contains(profile.project())) {
+        if (!isProfile(profile.name())
+                || !List.of("", Project.DEFAULT).contains(profile.project())) {
             return Optional.empty();
         }
         var id = profile.name().substring(PREFIX.length());
@@ -124,6 +127,15 @@ public record WorkRecord(
     public boolean isVoid(Instant now) {
         return (isOfThisProcess() ? !RUNNING.contains(id) : console.hasEnded())
                 || (claim.kind() == WorkClaim.Kind.BACKUP && isOverdue(now));
+    }
+
+    /// Returns whether the job was the removal of a member that is gone. A console that was
+    /// connected to that member cannot delete its record.
+    ///
+    /// @param members lists the cluster's members
+    public boolean isCompletedRemoval(Supplier<List<String>> members) {
+        return claim.kind() == WorkClaim.Kind.REMOVAL
+                && Collections.disjoint(claim.members(), members.get());
     }
 
     /// Returns the job, such as "the evacuation of node3".

@@ -27,6 +27,7 @@ public record WorkRecords(List<WorkRecord> all) {
         return image.observations().get(WorkRecords.class).stream()
                 .flatMap(records -> records.all.stream())
                 .filter(work -> !work.isVoid(image.takenAt()))
+                .filter(work -> !work.isCompletedRemoval(image::memberNames))
                 .toList();
     }
 }

@@ -16,7 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class WorkRecordTest {
     private static final Instant NOON = Instant.parse("2027-01-08T12:00:00Z");
-    private static final ConsoleProcess COLLEAGUE = new ConsoleProcess("admin@elsewhere", 7, "boot");
+    private static final ConsoleProcess COLLEAGUE =
+            new ConsoleProcess("admin@elsewhere", 7, "boot");
 
     /// A claim is written as `KIND member peer instance service`, with `-` for none.
     @ParameterizedTest
@@ -90,7 +91,8 @@ class WorkRecordTest {
 
     @Test
     void theRecordOfAnotherSystemWithThisNameIsNotVoid() {
-        var clone = new ConsoleProcess(ConsoleProcess.current().owner(), Integer.MAX_VALUE, "other");
+        var clone =
+                new ConsoleProcess(ConsoleProcess.current().owner(), Integer.MAX_VALUE, "other");
 
         assertThat(record("EVACUATION m1 - - -", clone).isVoid(NOON)).isFalse();
     }

@@ -12,7 +12,7 @@ import dev.pileus.model.text.Phrase;
 final class OpenWorkCheck implements HealthCheck {
     @Override
     public void run(CheckRun run) {
-        if (!run.hasCluster(Part.PROFILES)) {
+        if (!run.hasCluster(Part.PROFILES) || !run.hasViewer()) {
             return;
         }
         for (var work : WorkRecords.in(run.image())) {

@@ -1,10 +1,10 @@
 package dev.pileus.model.rolling.plan;
 
-import dev.pileus.model.cluster.work.WorkRecords;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Operation;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.work.WorkRecords;
 import dev.pileus.model.rolling.state.Gate;
 import dev.pileus.model.rolling.state.MemberRun;
 import dev.pileus.model.rolling.state.Names;
@@ -61,9 +61,9 @@ public final class GateRules {
     public Gates beforeUpdate() {
         beforePreparation();
         return ifReadable(() -> {
- idle(survey.tasks());
- noOtherWork();
-});
+            idle(survey.tasks());
+            noOtherWork();
+        });
     }
 
     /// Checks that all members are online and healthy after an update. A member serves the API some
