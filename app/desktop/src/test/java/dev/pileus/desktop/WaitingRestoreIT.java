@@ -34,7 +34,7 @@ class WaitingRestoreIT {
 
             restartAndRestore(incus, window);
             awaitVerdict(window, Answer.WAIT);
-            window.awaitSaid("The member is being evacuated or restored.");
+            window.awaitSaid("It takes part in the restore of m3");
             window.photograph("restore-waits");
             window.click("#cancel-work");
             window.awaitNotice("The restore of m3 did not start.");
