@@ -27,7 +27,7 @@ class MaintenanceRunnerTest {
                         .image();
         try (var server = Script.start();
                 var client = server.client()) {
-            server.answers("/1.0", "{}")
+            server.answers("/1.0", "{\"api_version\":\"1.0\"}")
                     .answers("/1.0/instances", "[]")
                     .answers("/1.0/instances/db2", "{\"status_code\":102,\"location\":\"m3\"}")
                     .answers("/1.0/instances/db1", "{\"status_code\":102,\"location\":\"m2\"}");

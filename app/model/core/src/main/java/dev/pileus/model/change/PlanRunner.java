@@ -1,5 +1,6 @@
 package dev.pileus.model.change;
 
+import dev.pileus.client.ClientException;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.readback.Poller;
@@ -19,6 +20,7 @@ import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
@@ -183,14 +185,28 @@ public final class PlanRunner {
         try (var lease =
                 new WorkLease(
                         server, InstantSource.system(), claim.get(), consent.reason(), ofRun)) {
-            var refusal = lease.acquire(progress);
-            if (refusal.isPresent()) {
-                return Outcome.refused(List.of(refusal.get()));
+            var unbegun = acquire(lease, plan, progress);
+            if (unbegun.isPresent()) {
+                return unbegun.get();
             }
             var outcome = carryOut(plan, lease.guard(progress));
             return lease.isLost() && !outcome.isDone()
                     ? outcome.withRemark(Remark.caution("work.lost"))
                     : outcome;
+        }
+    }
+
+    /// Returns the outcome of a plan that must not begin.
+    private Optional<Outcome> acquire(WorkLease lease, PlannedChange plan, Progress progress) {
+        try {
+            return lease.acquire(progress).map(refusal -> Outcome.refused(List.of(refusal)));
+        } catch (ClientException failure) {
+            progress.failed(failure);
+            var remark =
+                    new Remark(Tone.DANGER, Phrase.of("work.unrecorded"), ErrorTexts.of(failure));
+            var outcome = Outcome.failed(List.of(remark));
+            PlanEvents.of(plan, outcome).ifPresent(events::publish);
+            return Optional.of(outcome);
         }
     }
 
@@ -227,7 +243,7 @@ public final class PlanRunner {
     /// Runs a plan like [#run], but without progress reports, and throws on failure so that the
     /// caller can react to the exception's type.
     ///
-    /// @throws dev.pileus.client.ClientException of the first step that failed with one
+    /// @throws ClientException of the first step that failed with one
     /// @throws StepPlan.FailedException if the plan is refused or fails in another way
     public void runOrThrow(PlannedChange plan, Consent consent) {
         var failure = new FirstFailure();

@@ -19,7 +19,6 @@ import dev.pileus.model.cluster.work.WorkRecord;
 import dev.pileus.model.cluster.work.WorkRecords;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
-import dev.pileus.model.text.Tone;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -73,6 +72,8 @@ final class WorkLease implements AutoCloseable {
 
     /// Records the job, and returns why it must not begin; empty if it may. A backup waits instead,
     /// since no user may be there to repeat it.
+    ///
+    /// @throws ClientException if the work of other consoles cannot be read
     Optional<Remark> acquire(Progress progress) {
         work.setRunning(true);
         Optional<Remark> refusal;
@@ -80,15 +81,11 @@ final class WorkLease implements AutoCloseable {
             refusal = claim(progress);
         } catch (ClientException failure) {
             // A backup that meets a move is still better than none.
-            boolean goesOn = work.claim().kind() == Kind.BACKUP || isDenial(failure);
+            if (work.claim().kind() != Kind.BACKUP && !isDenial(failure)) {
+                throw failure;
+            }
             LOG.warn("The work of other consoles is not known: {}", failure.getMessage());
-            refusal =
-                    Optional.of(
-                                    new Remark(
-                                            Tone.DANGER,
-                                            Phrase.of("work.unrecorded"),
-                                            ErrorTexts.of(failure)))
-                            .filter(_ -> !goesOn);
+            refusal = Optional.empty();
         }
         granted = refusal.isEmpty();
         if (granted && written) {
