@@ -1,5 +1,7 @@
 package dev.pileus.testkit.queue;
 
+import java.util.List;
+import java.util.Collections;
 import java.time.Duration;
 
 /// A test class in the queue.
@@ -13,6 +15,14 @@ import java.time.Duration;
 record Job(TestClass test, String tags, String cases, Duration estimate, int rank) {
     static final int REQUIRED = 0;
     static final int OPTIONAL = 1;
+
+    private static final Duration LEAST_LIMIT = Duration.ofMinutes(20);
+    private static final int LIMIT_IN_ESTIMATES = 3;
+
+    /// Returns the time after which the job counts as hung.
+    Duration limit() {
+        return Collections.max(List.of(LEAST_LIMIT, estimate.multipliedBy(LIMIT_IN_ESTIMATES)));
+    }
 
     Job withRank(int newRank) {
         return new Job(test, tags, cases, estimate, newRank);

@@ -84,7 +84,7 @@ final class TestQueue implements AutoCloseable {
             int index = idleKinds.lastIndexOf(job.jvmKind());
             var worker = index < 0 ? workers.start(job.jvmKind()) : idleWorkers.remove(index);
             running.put(worker, job);
-            var _ = results.submit(() -> worker.run(job));
+            var _ = results.submit(() -> worker.run(job, job.limit()));
         }
     }
 

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 
+import java.util.stream.Collectors;
+import dev.pileus.base.Deadline;
 import dev.pileus.testkit.DaemonStarts;
 import dev.pileus.testkit.queue.ClassTimes.Cost;
 import dev.pileus.testkit.queue.Job.JvmKind;
@@ -79,8 +81,9 @@ final class Worker implements AutoCloseable {
         return process.isAlive();
     }
 
-    /// Runs a job, and writes its output to `CLASS.log`. If the JVM ends, the job has failed.
-    Result run(Job job) throws IOException, InterruptedException {
+    /// Runs a job, and writes its output to `CLASS.log`. If the JVM ends, or the job outlasts its
+    /// limit, the job has failed.
+    Result run(Job job, Duration limit) throws IOException, InterruptedException {
         var cases = (job.cases() + "#").split("#", -1);
         var className = job.test().name() + cases[0];
         var report = new ClassReport(reports, className);
@@ -91,11 +94,13 @@ final class Worker implements AutoCloseable {
             var requests = process.outputWriter(UTF_8);
             requests.write(String.join("\t", className, job.tags(), cases[1]) + "\n");
             requests.flush();
-            for (var line = nextLine(); !line.equals(WorkerMain.FINISHED); line = nextLine()) {
+            var end = Deadline.in(limit);
+            for (var line = next(end); !line.equals(WorkerMain.FINISHED); line = next(end)) {
                 starts += line.contains(DaemonStarts.LINE) ? 1 : 0;
                 log.append(line).append('\n').flush();
             }
         } catch (IOException e) {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly().waitFor();
             report.fail("its JVM", e);
             report.write();
@@ -111,8 +116,8 @@ final class Worker implements AutoCloseable {
 
     /// Waits for a line. The end of the stream would not show the JVM's exit, since a process that
     /// it has left behind may keep the pipe open.
-    private String nextLine() throws EOFException, InterruptedException {
-        while (true) {
+    private String next(Deadline end) throws IOException, InterruptedException {
+        while (!end.passed()) {
             boolean alive = process.isAlive();
             var line = output.poll(1, TimeUnit.SECONDS);
             if (line != null) {
@@ -122,6 +127,24 @@ final class Worker implements AutoCloseable {
                 throw new EOFException("The JVM ended with status " + process.exitValue());
             }
         }
+        throw new IOException("The class has not ended in time.\n" + whereabouts());
+    }
+
+    /// Describes what the JVM is doing: its child processes, and all threads, virtual ones too.
+    private String whereabouts() throws IOException, InterruptedException {
+        var threads = reports.resolve(process.pid() + ".threads");
+        new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
+                        String.valueOf(process.pid()),
+                        "Thread.dump_to_file",
+                        "-overwrite",
+                        threads.toAbsolutePath().toString())
+                .start()
+                .waitFor(EXIT_TIMEOUT);
+        return process.descendants()
+                        .map(child -> child.pid() + " " + child.info().commandLine().orElse(""))
+                        .collect(Collectors.joining("\n", "", "\n"))
+                + Files.readString(threads);
     }
 
     /// Ends the JVM after it has removed its shared clusters, and reports a failure if it cannot.

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.IOException;
 import dev.pileus.testkit.DaemonStarts;
 import dev.pileus.testkit.DefaultRun;
 import java.io.ByteArrayOutputStream;
@@ -68,11 +69,30 @@ class QueueIT {
         assertThat(root.resolve("sample.tsv")).content().startsWith("failed");
     }
 
-    private QueueOutput run(Job... jobs) throws Exception {
+    @Test
+    void endsAClassThatHangsAndSaysWhere() throws Exception {
+        prepareRoot();
+        var job = job("$Hanging", Job.REQUIRED);
+
+        try (var worker = new Worker(root, job.jvmKind(), "target", root)) {
+            worker.run(job("$Mixed#passes", Job.REQUIRED), job.limit());
+            var report = worker.run(job, Duration.ofSeconds(5)).report();
+
+            assertThat(String.join("\n", report.readFailures()))
+                    .contains("has not ended in time", "waitsForEver", "sleep 600");
+            assertThat(worker.isAlive()).isFalse();
+        }
+    }
+
+    private void prepareRoot() throws IOException {
         Files.createSymbolicLink(root.resolve(".mvn"), Path.of("../../.mvn").toRealPath());
         Files.writeString(
                 Files.createDirectories(root.resolve("sample/target")).resolve("test-class-path"),
                 "none");
+    }
+
+    private QueueOutput run(Job... jobs) throws Exception {
+        prepareRoot();
         var output =
                 new QueueOutput(
                         new PrintStream(printed, true, UTF_8),
@@ -135,6 +155,13 @@ class QueueIT {
         @Test
         void passes() {
             assertThat(Path.of("")).exists();
+        }
+    }
+
+    static class Hanging {
+        @Test
+        void waitsForEver() throws Exception {
+            assertThat(new ProcessBuilder("sleep", "600").start().waitFor()).isZero();
         }
     }
 
