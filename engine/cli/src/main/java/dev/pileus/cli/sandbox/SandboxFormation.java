@@ -1,5 +1,6 @@
 package dev.pileus.cli.sandbox;
 
+import java.net.HttpURLConnection;
 import dev.pileus.api.ClusterGroup;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Operation;
@@ -64,7 +65,12 @@ final class SandboxFormation {
             for (var member : missing) {
                 join(host, member);
             }
-            assignDomainsAndGroups(newcomers, host);
+            // The newest members are taking up their roles, which may cost an election.
+            polling("the members look for a leader")
+                    .run(
+                            () -> assignDomainsAndGroups(newcomers, host),
+                            ClientException.class,
+                            e -> e.isRefusal(HttpURLConnection.HTTP_UNAVAILABLE));
         } catch (ClientException e) {
             throw new CommandException("the cluster cannot be formed: " + e.getMessage(), e);
         }
