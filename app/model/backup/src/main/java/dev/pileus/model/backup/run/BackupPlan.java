@@ -201,7 +201,10 @@ public final class BackupPlan {
 
         var started = time.instant();
         progress.tell(Phrase.of("backup.preparing"), -1);
-        boolean stale = resumed || started.isAfter(preparedAt.plus(STALE));
+        boolean stale =
+                resumed
+                        || started.isAfter(preparedAt.plus(STALE))
+                        || preview.survey().inventory().hasMoved(api);
         var survey = stale ? BackupSurvey.read(api, settings().scope()) : preview.survey();
         refuse(survey.obstacles());
         var source = survey.source(connection.connection().name());

@@ -74,6 +74,21 @@ record ScopeContents(
                 Stream.concat(volumes.stream(), buckets.stream()).toList());
     }
 
+    /// Returns whether a selected instance has left its member since this was read, as it does when
+    /// another console's job ends just before a backup begins.
+    boolean hasMoved(ServerApi api) {
+        var places =
+                new SurveyReads()
+                        .list("instances", () -> instances(api, projects)).stream()
+                                .map(ScopeContents::place)
+                                .collect(Collectors.toSet());
+        return !selectedInstances().stream().map(ScopeContents::place).allMatch(places::contains);
+    }
+
+    private static List<String> place(Instance instance) {
+        return List.of(instance.project(), instance.name(), instance.location());
+    }
+
     /// Asks within a project that the client sees, since a request without one means the default.
     private static List<StoragePool> pools(ServerApi api, List<Project> projects) {
         return projects.isEmpty()
