@@ -1,5 +1,7 @@
 package dev.pileus.model.instances.mover;
 
+import dev.pileus.client.exports.DownloadReader;
+import dev.pileus.model.archives.ExportRoute;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.api.StorageVolume;
@@ -140,11 +142,17 @@ final class MoveSurvey {
     }
 
     private DiskSurvey inExport(MoveExport export) {
-        return work.projectRules(export.source().project()).blocksExports()
-                ? DiskSurvey.UNSEARCHABLE
-                : export.read(
-                        capabilities.archives().streamsExports(),
-                        (content, _) -> DiskSurvey.inExport(content));
+        if (work.projectRules(export.source().project()).blocksExports()) {
+            return DiskSurvey.UNSEARCHABLE;
+        }
+        DownloadReader<DiskSurvey> search = (content, _) -> DiskSurvey.inExport(content);
+        if (!capabilities.archives().streamsExports()) {
+            return export.read(false, search);
+        }
+        // The search ends at its first find, and a kill may end it anywhere.
+        var route = ExportRoute.to(mark.from(), context.server(), context.server().server().get());
+        return new MoveExport(context.withServer(route.server()), mark, export.source())
+                .read(route.mayBreakOff(), search);
     }
 
     /// Returns false if the user has accepted the server's copy instead.

@@ -1,5 +1,6 @@
 package dev.pileus.model.instances.mover;
 
+import dev.pileus.api.Operation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Instance;
@@ -96,6 +97,23 @@ class MoverIT {
             assertThat(trial.instance("web"))
                     .extracting(Instance::location, Instance::isRunning)
                     .containsExactly("m2", true);
+        }
+    }
+
+    /// The console's socket is that of `m1`, which forwards the search to `m2`. The link comes first
+    /// in the export, and what follows fits into no buffer.
+    @Test
+    @RealIncus
+    void aSearchThatEndsEarlyLeavesNoExportRunning() {
+        try (var cluster = IncusCluster.start(ClusterOptions.size(2));
+                var trial = new MoveTrial(cluster)) {
+            cluster.launch("web", "m2");
+            var fill = "echo >/a; busybox ln /a /aa; head -c 40000000 /dev/urandom >/z";
+            cluster.client("exec", "web", "--", "sh", "-c", fill);
+
+            trial.succeed(MoveTrial.move("web", "m1"));
+
+            assertThat(trial.server().operations().list()).allMatch(Operation::isFinished);
         }
     }
 

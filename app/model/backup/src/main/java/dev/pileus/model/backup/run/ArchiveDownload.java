@@ -1,5 +1,8 @@
 package dev.pileus.model.backup.run;
 
+import dev.pileus.model.archives.ExportRoute;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Operation;
 import dev.pileus.api.StorageVolume;
@@ -58,6 +61,7 @@ record ArchiveDownload(
 
     private static final Logger LOG = LoggerFactory.getLogger(ArchiveDownload.class);
 
+    private final Map<String, ExportRoute> routes = new ConcurrentHashMap<>();
     /// Blocks until the archive is on the disk, or leaves no file. Tries again if the server breaks
     /// the export off, or if the snapshots change under it.
     ///
@@ -134,6 +138,10 @@ record ArchiveDownload(
 
     /// Returns whether the name has ceased to mean what was listed. Servers skip files that vanish
     /// during an export, so a move or deletion leaves a well-formed archive that lacks data.
+    private ExportRoute route(BackupCandidate one) {
+        return routes.computeIfAbsent(one.member(), member -> ExportRoute.to(member, api, survey.server()));
+    }
+
     private boolean hasVanished(BackupCandidate one) {
         var source = one.source();
         var records = api.collections().at(source.member());
@@ -215,9 +223,9 @@ record ArchiveDownload(
             var staged = owner.staged;
 
             var export =
-                    new ArchiveExport(owner.api, one.source(), new ExportOptions(true, algorithm));
+                    new ArchiveExport(streams() ? owner.route(one).server() : owner.api, one.source(), new ExportOptions(true, algorithm));
             try {
-                var item = export.read(streams(), staged, this::save);
+                var item = export.read(streams(), staged, this::receive);
                 if (streams() && !snapshot.isEmpty()) {
                     // Lets the server finish before the snapshot is deleted.
                     owner.serverError(one);
@@ -292,9 +300,6 @@ record ArchiveDownload(
                                 format,
                                 file,
                                 progress);
-                if (streams()) {
-                    drain(content);
-                }
                 return size;
             } catch (IOException truncated) {
                 LOG.debug("Cannot read the export of {}", one.label(), truncated);
@@ -302,9 +307,22 @@ record ArchiveDownload(
             }
         }
 
-        private static void drain(InputStream rest) {
+        private BackupItem receive(InputStream content, long length) throws IOException {
             try {
-                rest.skipNBytes(DRAINED);
+                var item = save(content, length);
+                drain(content);
+                return item;
+            } catch (AttributesFound again) {
+                drain(content);
+                throw again;
+            }
+        }
+
+        private void drain(InputStream rest) {
+            try {
+                if (streams()) {
+                    rest.skipNBytes(owner.route(one).mayBreakOff() ? DRAINED : Long.MAX_VALUE);
+                }
             } catch (IOException | ClientException ended) {
                 // The archive does not depend on the live files, or on how their export ends.
             }

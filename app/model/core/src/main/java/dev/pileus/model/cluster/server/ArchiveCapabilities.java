@@ -21,6 +21,11 @@ public final class ArchiveCapabilities {
         return server.has("direct_backup");
     }
 
+    /// Returns whether a forwarded export ends when its client has gone.
+    public boolean endsForwardedExports() {
+        return server.product() == Product.PILEUS;
+    }
+
     /// Returns whether an export holds one moment of files that are being written to.
     public boolean exportsOneMoment() {
         return server.has("pileus_export_moment");
