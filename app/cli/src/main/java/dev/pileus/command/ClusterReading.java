@@ -17,6 +17,7 @@ import dev.pileus.model.forecast.status.DoubtTexts;
 import dev.pileus.model.hosts.services.HostInquiry;
 import dev.pileus.model.instances.InstanceRequest;
 import dev.pileus.model.members.MemberRequest;
+import dev.pileus.model.shutdown.ShutdownNote;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -47,6 +48,7 @@ final class ClusterReading {
                             new OpeningTexts(invocation.messages()).of(cluster.name(), trouble)));
         }
         require(image, Part.SERVER);
+        ShutdownNote.in(invocation.directory(), cluster.connection().lastCluster()).follow(image);
         return BackupStatus.inform(image, invocation.directory(), cluster.connection());
     }
 

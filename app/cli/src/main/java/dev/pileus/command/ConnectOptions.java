@@ -143,6 +143,10 @@ public final class ConnectOptions {
         return new ConnectedCluster(connection, "", connector, book);
     }
 
+    boolean hasToken() {
+        return token != null;
+    }
+
     boolean concernsOneCluster() {
         return target != null || token != null || via.isGiven();
     }

@@ -46,6 +46,8 @@ import picocli.CommandLine.TypeConversionException;
             PlanCommand.FinishMove.class,
             PlanCommand.Release.class,
             PlanCommand.Balance.class,
+            PlanPowerCommand.Shutdown.class,
+            PlanPowerCommand.Startup.class,
             PlanCertificateCommand.class,
             PlanAcmeCommand.class
         })

@@ -16,8 +16,12 @@ abstract class PlanningCommand extends ConsoleCommand {
     /// @throws CommandFailure if they name a member or instance that does not exist
     abstract PlanRequest request(ConnectedCluster cluster, ClusterImage image);
 
+    /// Runs before the cluster is opened; does nothing by default.
+    void prepare(ConnectOptions options, Invocation invocation) {}
+
     @Override
     protected final int run(Invocation invocation) throws InterruptedException {
+        prepare(connect, invocation);
         try (var cluster = connect.openToRead(invocation)) {
             var read = ClusterReading.fresh(cluster, invocation);
             var request = request(cluster, read);

@@ -96,7 +96,33 @@ class HostServicesIT {
 
             hosts.run("m2", hosts.call("start_osd " + hosts.address("m2")));
             expect("maintain resume --wait", 0, "2 members were rebooted.");
+
+            hasNooutFromTheShutdownToTheStartup(cluster, hosts, ceph);
         }
+    }
+
+    /// These hosts share the test's computer, so a stand-in refuses to power them off.
+    private void hasNooutFromTheShutdownToTheStartup(
+            IncusCluster cluster, ServiceHosts hosts, CephCluster ceph) {
+        var standIn =
+                "mkdir -p ~/bin; printf '#!/bin/sh\\necho denied; exit 1' >~/bin/systemd-run; chmod +x ~/bin/systemd-run";
+        for (var member : MEMBERS) {
+            assertThat(hosts.run(member, standIn + "; command -v systemd-run"))
+                    .startsWith(cluster.root().toString());
+        }
+
+        expect("plan shutdown -o " + home.resolve("down"), 0, "Set noout");
+        expect(
+                "apply --yes --acknowledge " + home.resolve("down"),
+                1,
+                "m1, m2, m3 could not be powered off",
+                "denied",
+                "Do not cut the power yet");
+        assertThat(ceph.run("ceph", "osd", "dump")).contains("noout");
+
+        expect("plan startup -o " + home.resolve("up"), 0, "Clear noout");
+        expect("apply --yes " + home.resolve("up"), 0, "The cluster is back");
+        assertThat(ceph.run("ceph", "osd", "dump")).doesNotContain("noout");
     }
 
     @Test

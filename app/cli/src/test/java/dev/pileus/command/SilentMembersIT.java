@@ -3,7 +3,6 @@ package dev.pileus.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.client.HostAddress;
-import dev.pileus.model.history.HistoryFolder;
 import dev.pileus.model.hosts.HostAccess;
 import dev.pileus.model.hosts.HostSettings;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
@@ -63,7 +62,7 @@ class SilentMembersIT {
                         new ConnectionEvidence(
                                 connection,
                                 DiagnosisService.of(sources, access).hosts(),
-                                new HistoryFolder(home),
+                                home,
                                 sources.clock());
                 var begun = Instant.now();
                 var first = new AtomicReference<Instant>();

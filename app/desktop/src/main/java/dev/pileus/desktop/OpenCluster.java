@@ -60,6 +60,7 @@ import dev.pileus.desktop.settings.ClusterSettingsView;
 import dev.pileus.desktop.settings.certificates.CertificateActions;
 import dev.pileus.desktop.settings.placement.ScriptletEditor;
 import dev.pileus.desktop.shell.Shell;
+import dev.pileus.desktop.shutdown.ShutdownActions;
 import dev.pileus.model.change.Sources;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.live.Intervals;
@@ -185,6 +186,7 @@ final class OpenCluster implements AutoCloseable {
                 plans::propose,
                 lifetime);
         outages = new OutageWiring(context, map, recorded, live::observe);
+        new ShutdownActions(context).offer(map);
         shell.views().add(map.view(), lifetime);
         map.offerRaft(lifetime);
         new FormationActions(context).offer();

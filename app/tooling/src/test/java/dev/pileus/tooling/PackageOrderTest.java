@@ -43,6 +43,7 @@ class PackageOrderTest {
                     "members",
                     "backup",
                     "transfer",
+                    "shutdown",
                     "health",
                     "balance",
                     "rolling",

@@ -30,6 +30,11 @@ public record InstanceUpdate(
                 architecture, other, devices, ephemeral, profiles, stateful, description, restore);
     }
 
+    public InstanceUpdate withEphemeral(boolean other) {
+        return new InstanceUpdate(
+                architecture, config, devices, other, profiles, stateful, description, restore);
+    }
+
     /// Returns a copy with the given devices.
     public InstanceUpdate withDevices(Map<String, Map<String, String>> other) {
         return new InstanceUpdate(

@@ -109,6 +109,12 @@ public final class MemberCalls {
         return calls.send(state("POST", name).body(change)).accepted();
     }
 
+    /// Works as [#evacuate], also for the last voters, which LXD 6.9 otherwise refuses.
+    public Accepted evacuateByForce(String name, String mode) {
+        var change = Map.of("action", "evacuate", "mode", mode, "force", true);
+        return calls.send(state("POST", name).body(change)).accepted();
+    }
+
     /// Starts to restore an evacuated member and its instances.
     ///
     /// @param mode empty, or `skip` where the server supports it

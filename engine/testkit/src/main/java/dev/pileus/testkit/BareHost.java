@@ -178,7 +178,7 @@ public final class BareHost {
 
     /// Simulates a power failure by killing all processes of the host at once. Files and disks
     /// stay, including writes that were not synced.
-    public void powerOff() {
+    public synchronized void powerOff() {
         var running = namespaces;
         if (running != null) {
             lan.script("power-off", List.of(name, lan.switchNamespace(), "" + number)).output();
@@ -190,11 +190,14 @@ public final class BareHost {
     /// Boots the host unless it runs, and waits until systemd has started the enabled units; see
     /// [#awaitDaemon()].
     public void powerOn() {
-        if (!isOn()) {
+        synchronized (this) {
+            if (isOn()) {
+                return;
+            }
             powerOff();
             beginBoot();
-            awaitBoot();
         }
+        awaitBoot();
     }
 
     /// Shuts the host down cleanly through systemd, and boots it again.
@@ -209,6 +212,14 @@ public final class BareHost {
     boolean awaitsBoot() {
         var ended = namespaces;
         return ended != null && !ended.isAlive() && ended.exitValue() == REBOOT;
+    }
+
+    /// Takes a host that has powered itself off from the LAN. Sockets that are still closing would
+    /// keep its address answering for minutes.
+    synchronized void unplugIfHalted() {
+        if (!isOn() && !awaitsBoot()) {
+            powerOff();
+        }
     }
 
     /// Drops all packets of `eth0`, whose link stays up, until [#reconnect()] or the next boot.

@@ -115,6 +115,7 @@ public final class SeparateHosts implements AutoCloseable {
 
     private void completeReboots() {
         try {
+            servers().forEach(BareHost::unplugIfHalted);
             servers().stream().filter(BareHost::awaitsBoot).forEach(BareHost::powerOn);
         } catch (RuntimeException failed) {
             LOG.error("A host does not boot again", failed);

@@ -160,6 +160,10 @@ public final class ClusterStatus {
                 lost.trouble() instanceof Trouble.NoAnswer && image.members().size() > 1
                         ? Phrase.of("status.link.silent", brief)
                         : brief;
+        var shutdown = OwnWork.of(image).shutdown();
+        if (shutdown.isPresent()) {
+            return new WindowNotice(Tone.NEUTRAL, shutdown.get().headline(), diagnosis());
+        }
         boolean inDatabase = Troubles.mayNeedRepair(lost.trouble());
         var loss = Phrase.of("status.link.lost", lost.since(), why);
         var text =

@@ -20,7 +20,9 @@ import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.repair.outage.OutageMap;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -49,7 +51,7 @@ public final class MapView implements Content {
             new SimpleObjectProperty<>(Optional.empty());
     private final ObjectProperty<Optional<OutageMap>> outage =
             new SimpleObjectProperty<>(Optional.empty());
-    private Optional<Content> above = Optional.empty();
+    private final List<Content> above = new ArrayList<>();
     private Optional<Content> below = Optional.empty();
     private Optional<BalancePreview> balance = Optional.empty();
     private @Nullable MapController drawn;
@@ -60,9 +62,9 @@ public final class MapView implements Content {
         this.actions = actions;
     }
 
-    /// Sets the content shown above the lanes; call it before the map is opened.
+    /// Adds content to show above the lanes; call it before the map is opened.
     public void showAbove(Content content) {
-        above = Optional.of(content);
+        above.add(content);
     }
 
     /// Returns the property with what replaces the present while the cluster cannot be read.
@@ -150,7 +152,7 @@ public final class MapView implements Content {
         var node = Screens.MAP_VIEW.open(messages, map);
         map.room().coverBy(shell.views().coveredWidth()::get);
         below.ifPresent(content -> map.addBelow(content.open(messages, lifetime)));
-        above.ifPresent(content -> map.addAbove(content.open(messages, lifetime)));
+        above.forEach(content -> map.addAbove(content.open(messages, lifetime)));
         drawn = map;
         lifetime.atEnd(() -> drawn = null);
         // Pauses map updates while another view is shown, and resumes with the latest cluster

@@ -1,6 +1,5 @@
 package dev.pileus.cli.sandbox;
 
-import java.net.HttpURLConnection;
 import dev.pileus.api.ClusterGroup;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Operation;
@@ -15,6 +14,7 @@ import dev.pileus.client.ClusterCalls.ClusterJoin;
 import dev.pileus.client.Failure;
 import dev.pileus.client.OperationCalls.OperationOutcome;
 import dev.pileus.client.ServerClient;
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

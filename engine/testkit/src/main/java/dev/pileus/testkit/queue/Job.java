@@ -1,8 +1,8 @@
 package dev.pileus.testkit.queue;
 
-import java.util.List;
-import java.util.Collections;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 
 /// A test class in the queue.
 ///

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 
-import java.util.stream.Collectors;
 import dev.pileus.base.Deadline;
 import dev.pileus.testkit.DaemonStarts;
 import dev.pileus.testkit.queue.ClassTimes.Cost;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /// A JVM that runs test classes of one module, one after the other, with the options, folder and
 /// class path that Maven would give it.

@@ -63,6 +63,9 @@ final class DiagnosisSession {
         }
 
         private static boolean mayNeedRepair(ClusterDiagnosis known) {
+            if (known.evidence().shutdown().isPresent() && known.faulty().isEmpty()) {
+                return false;
+            }
             return !known.evidence().roster().hasLeader()
                     || known.members().stream()
                             .anyMatch(member -> member.has(OutageCauses.ADDRESS_GONE));

@@ -81,15 +81,16 @@ record OutageBanner(
         return banner;
     }
 
-    /// Adds the connection's own error, unless the fault of a member explains it.
+    /// Adds the connection's own error, unless a shutdown or the fault of a member explains it.
     private String detail(State now, Messages messages) {
         var detail = messages.text(now.summary().detail());
         boolean explained =
                 now.diagnosis()
                         .filter(known ->
                                 known.complete()
-                                        && !known.isOutOfReach()
-                                        && !known.faulty().isEmpty())
+                                        && (known.evidence().shutdown().isPresent()
+                                                || (!known.isOutOfReach()
+                                                        && !known.faulty().isEmpty())))
                         .isPresent();
         if (explained || !(cluster.image().get().link() instanceof Link.Interrupted lost)) {
             return detail;

@@ -4,10 +4,12 @@ import dev.pileus.api.Server;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.cluster.Reads;
 import dev.pileus.model.cluster.server.Capabilities;
+
 /// The way to the member that packs a streamed export.
 ///
-/// Incus 7.0 never ends an export that another member has forwarded to a client that is gone, and an
-/// evacuation then waits for it until a daemon restarts. So the member is asked directly if possible.
+/// Incus 7.0 never ends an export that another member has forwarded to a client that is gone, and
+/// an evacuation then waits for it until a daemon restarts. So the member is asked directly if
+/// possible.
 ///
 /// @param mayBreakOff false if the stream must be read to its end
 public record ExportRoute(ServerApi server, boolean mayBreakOff) {

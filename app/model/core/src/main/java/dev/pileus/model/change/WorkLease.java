@@ -98,12 +98,14 @@ final class WorkLease implements AutoCloseable {
         while (true) {
             write();
             var profiles = GIVING_WAY.poll(this::profiles, found -> !isGivenWay(found));
-            WorkRecords.among(profiles).all().stream().filter(this::hasEnded).forEach(this::delete);
+            var records = WorkRecords.among(profiles);
+            records.all().stream().filter(other -> hasEnded(other, records)).forEach(this::delete);
             var rival = rival(profiles);
             if (rival.isEmpty()) {
                 return RunProgress.among(profiles)
                         .filter(run -> !ofRun && run.refuses(work.claim(), time.instant()))
-                        .map(run -> run.refusal(time.instant()));
+                        .map(run -> run.refusal(time.instant()))
+                        .or(() -> records.refusalByShutdown(work.claim()));
             }
             withdraw();
             if (work.claim().kind() != Kind.BACKUP) {
@@ -149,12 +151,17 @@ final class WorkLease implements AutoCloseable {
     }
 
     private Optional<WorkRecord> rival(List<Profile> profiles) {
-        return WorkRecords.among(profiles).all().stream().filter(this::isRival).findFirst();
+        var records = WorkRecords.among(profiles);
+        return records.all().stream()
+                .filter(other -> !hasEnded(other, records) && isRival(other))
+                .findFirst();
     }
 
-    private boolean hasEnded(WorkRecord other) {
+    private boolean hasEnded(WorkRecord other, WorkRecords records) {
         return !other.id().equals(work.id())
-                && (other.isVoid(time.instant()) || other.isCompletedRemoval(this::members));
+                && (other.isVoid(time.instant())
+                        || records.hasSwitchedOff(other)
+                        || other.isCompletedRemoval(this::members));
     }
 
     private List<String> members() {
@@ -165,7 +172,6 @@ final class WorkLease implements AutoCloseable {
     private boolean isRival(WorkRecord other) {
         var now = time.instant();
         if (other.id().equals(work.id())
-                || hasEnded(other)
                 || (work.claim().kind() == Kind.BACKUP && other.isOverdue(now))) {
             return false;
         }

@@ -1,7 +1,7 @@
 package dev.pileus.model.history;
 
 import dev.pileus.model.cluster.state.RunProgress;
-import dev.pileus.model.cluster.work.WorkRecord;
+import dev.pileus.model.cluster.work.WorkRecords;
 import dev.pileus.model.resources.ResourceKind;
 import dev.pileus.model.resources.ResourceKinds;
 import dev.pileus.model.text.Phrase;
@@ -99,7 +99,7 @@ public final class EventNames {
     /// the cluster are named for the rolling maintenance; its updates are omitted, and so are the
     /// records of other work.
     static Optional<String> listed(String action, HistorySubject subject) {
-        if (WorkRecord.isProfile(subject.name())) {
+        if (WorkRecords.isProfile(subject.name())) {
             return Optional.empty();
         }
         if (!subject.name().equals(RunProgress.PROFILE)) {

@@ -33,6 +33,8 @@ import dev.pileus.model.resources.edits.ResourceRequest;
 import dev.pileus.model.settings.SettingsRequest;
 import dev.pileus.model.settings.access.AccessRequest;
 import dev.pileus.model.settings.certificates.AcmeRequest;
+import dev.pileus.model.shutdown.ShutdownRequest;
+import dev.pileus.model.shutdown.StartupRequest;
 import dev.pileus.model.transfer.TransferRequest;
 import dev.pileus.model.transfer.VolumeTransferRequest;
 import java.util.List;
@@ -72,6 +74,8 @@ public final class RequestKinds {
                     PutBackRequest.class,
                     TransferRequest.class,
                     VolumeTransferRequest.class,
+                    ShutdownRequest.class,
+                    StartupRequest.class,
                     BalanceRequest.class,
                     ClusterCertificateRequest.class,
                     AcmeRequest.class,

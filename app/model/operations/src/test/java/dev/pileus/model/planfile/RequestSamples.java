@@ -5,9 +5,11 @@ import dev.pileus.model.backup.restore.BackupLocation;
 import dev.pileus.model.balance.moves.BalanceRequest;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlanRequest;
+import dev.pileus.model.change.Planner;
 import dev.pileus.model.change.Sources;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.work.ConsoleProcess;
+import dev.pileus.model.cluster.work.ShutdownRecord;
 import dev.pileus.model.cluster.work.WorkClaim;
 import dev.pileus.model.cluster.work.WorkRecord;
 import dev.pileus.model.cluster.work.WorkRecords;
@@ -25,6 +27,8 @@ import dev.pileus.model.settings.certificates.AcmeChange;
 import dev.pileus.model.settings.certificates.AcmeRequest;
 import dev.pileus.model.settings.certificates.CertificateChange;
 import dev.pileus.model.settings.certificates.CertificateReplacement;
+import dev.pileus.model.shutdown.ShutdownRequest;
+import dev.pileus.model.shutdown.StartupRequest;
 import dev.pileus.trust.Authority;
 import dev.pileus.trust.IdentityFiles;
 import java.io.IOException;
@@ -69,7 +73,7 @@ final class RequestSamples {
             CHANGE put-back
             OUTAGE access-revoke-client config-of-instance
             OUTAGE instance-change-power-freeze instance-change-power-stop member-evacuate-stop
-            OUTAGE acme certificate config-of-profile
+            OUTAGE acme certificate config-of-profile shutdown
             CHANGE copy-to-pool
             INTERRUPTION copy-to-project instance-change-power-restart
             INTERRUPTION balance instance-move join member-evacuate member-restore transfer
@@ -87,7 +91,7 @@ final class RequestSamples {
             NONE resource-create resource-delete resource-edit restore schedule settings
             NONE settings-healing tags volume-attach volume-copy volume-create volume-detach
             NONE volume-move volume-resize volume-snapshot volume-transfer
-            NONE release warning-acknowledge warning-delete
+            NONE release startup warning-acknowledge warning-delete
             """;
 
     /// A request with the facts for its plan.
@@ -119,6 +123,7 @@ final class RequestSamples {
         all.add(certificateFiles(folder));
         all.add(acme());
         all.addAll(joins(folder));
+        all.addAll(shutdowns(folder));
         all.add(balance());
         all.add(finishMove());
         all.add(release());
@@ -229,16 +234,39 @@ final class RequestSamples {
                 true);
     }
 
+    private static Sources sources(Path folder) throws IOException {
+        return new Sources(
+                ReleasedPlans.unanswered(folder),
+                "",
+                ConnectionBook.in(folder.resolve("console")),
+                ReleasedPlans.connector(),
+                SamplePlans.CLOCK);
+    }
+
+    private static List<Sample> shutdowns(Path folder) throws IOException {
+        var image = SamplePlans.image(SamplePlans.scene());
+        var shutdown = new ShutdownRequest(false);
+        var facts = Planner.read(shutdown, sources(folder), image);
+        var job =
+                new WorkRecord(
+                        "0000000b",
+                        WorkClaim.ofAll(WorkClaim.Kind.SHUTDOWN),
+                        new ConsoleProcess("admin@desk", 1),
+                        "",
+                        Instant.EPOCH,
+                        Instant.EPOCH);
+        var noted = ShutdownRecord.of(job).withInstances(List.of("web"), List.of());
+        var down = image.withObservation(new WorkRecords(List.of(), Optional.of(noted)));
+        var all = Set.of("m1", "m2", "m3");
+        return List.of(
+                new Sample("shutdown", shutdown, facts, all, true),
+                new Sample("startup", StartupRequest.USUAL, facts.at(down), all, true));
+    }
+
     private static List<Sample> joins(Path folder) throws IOException {
         var image = DataSamples.source();
 
-        var sources =
-                new Sources(
-                        ReleasedPlans.unanswered(folder),
-                        "",
-                        ConnectionBook.in(folder.resolve("console")),
-                        ReleasedPlans.connector(),
-                        SamplePlans.CLOCK);
+        var sources = sources(folder);
         var join = new MembershipRequest.Join(JoinScene.target(), "rack-c", List.of("gpu"));
         var replace =
                 new MembershipRequest.Replace(

@@ -59,6 +59,11 @@ public record InstanceWork(StepContext context) {
         update(key, found -> withKeys(found, keys.apply(found)));
     }
 
+    /// Sets whether a stop deletes the instance.
+    public void setEphemeral(InstanceKey key, boolean ephemeral) {
+        update(key, found -> found.writable().withEphemeral(ephemeral));
+    }
+
     static InstanceUpdate withKeys(Instance instance, Map<String, String> keys) {
         var config = new InstanceOverrides(keys, Map.of()).applyToConfig(instance.config());
         return instance.writable().withConfig(config);

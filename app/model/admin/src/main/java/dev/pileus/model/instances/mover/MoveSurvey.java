@@ -1,12 +1,12 @@
 package dev.pileus.model.instances.mover;
 
-import dev.pileus.client.exports.DownloadReader;
-import dev.pileus.model.archives.ExportRoute;
 import dev.pileus.api.Instance;
 import dev.pileus.api.InstanceSnapshot;
 import dev.pileus.api.StorageVolume;
 import dev.pileus.api.VolumeSnapshot;
+import dev.pileus.client.exports.DownloadReader;
 import dev.pileus.client.exports.ExportSource;
+import dev.pileus.model.archives.ExportRoute;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.cluster.InstanceKey;

@@ -37,7 +37,7 @@ public final class DisplacedInstances {
 
     /// Keeps the server's restore from moving an instance, by holding its origin under the
     /// console's own key. Returns whether the server knew the origin.
-    static boolean withholdFromServer(StepContext context, InstanceKey key) {
+    public static boolean withholdFromServer(StepContext context, InstanceKey key) {
         var work = new InstanceWork(context);
         boolean known = Origins.isKnownToServer(work.read(key));
         work.set(

@@ -1,9 +1,9 @@
 package dev.pileus.model.instances.mover;
 
-import dev.pileus.api.Operation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pileus.api.Instance;
+import dev.pileus.api.Operation;
 import dev.pileus.model.members.maintenance.BridgedGuests;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.DataWorkload;
@@ -100,8 +100,8 @@ class MoverIT {
         }
     }
 
-    /// The console's socket is that of `m1`, which forwards the search to `m2`. The link comes first
-    /// in the export, and what follows fits into no buffer.
+    /// The console's socket is that of `m1`, which forwards the search to `m2`. The link comes
+    /// first in the export, and what follows fits into no buffer.
     @Test
     @RealIncus
     void aSearchThatEndsEarlyLeavesNoExportRunning() {

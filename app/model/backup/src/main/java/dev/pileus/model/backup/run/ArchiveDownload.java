@@ -1,8 +1,5 @@
 package dev.pileus.model.backup.run;
 
-import dev.pileus.model.archives.ExportRoute;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Operation;
 import dev.pileus.api.StorageVolume;
@@ -11,6 +8,7 @@ import dev.pileus.client.ClientException;
 import dev.pileus.client.Failure;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.archives.ArchiveExport;
+import dev.pileus.model.archives.ExportRoute;
 import dev.pileus.model.backup.store.ArchiveFormat;
 import dev.pileus.model.backup.store.BackupItem;
 import dev.pileus.model.backup.store.StoreException;
@@ -31,9 +29,11 @@ import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
@@ -49,7 +49,8 @@ record ArchiveDownload(
         BackupSettings settings,
         DraftFiles draft,
         StagedExports staged,
-        SurveyReads reads) {
+        SurveyReads reads,
+        Map<String, ExportRoute> routes) {
     private static final int ATTEMPTS = 3;
 
     /// How long a server may take to end an export whose stream has ended.
@@ -61,7 +62,16 @@ record ArchiveDownload(
 
     private static final Logger LOG = LoggerFactory.getLogger(ArchiveDownload.class);
 
-    private final Map<String, ExportRoute> routes = new ConcurrentHashMap<>();
+    ArchiveDownload(
+            ServerApi api,
+            BackupSurvey survey,
+            BackupSettings settings,
+            DraftFiles draft,
+            StagedExports staged,
+            SurveyReads reads) {
+        this(api, survey, settings, draft, staged, reads, new ConcurrentHashMap<>());
+    }
+
     /// Blocks until the archive is on the disk, or leaves no file. Tries again if the server breaks
     /// the export off, or if the snapshots change under it.
     ///
@@ -139,7 +149,8 @@ record ArchiveDownload(
     /// Returns whether the name has ceased to mean what was listed. Servers skip files that vanish
     /// during an export, so a move or deletion leaves a well-formed archive that lacks data.
     private ExportRoute route(BackupCandidate one) {
-        return routes.computeIfAbsent(one.member(), member -> ExportRoute.to(member, api, survey.server()));
+        return routes.computeIfAbsent(
+                one.member(), member -> ExportRoute.to(member, api, survey.server()));
     }
 
     private boolean hasVanished(BackupCandidate one) {
@@ -223,9 +234,12 @@ record ArchiveDownload(
             var staged = owner.staged;
 
             var export =
-                    new ArchiveExport(streams() ? owner.route(one).server() : owner.api, one.source(), new ExportOptions(true, algorithm));
+                    new ArchiveExport(
+                            streams() ? owner.route(one).server() : owner.api,
+                            one.source(),
+                            new ExportOptions(true, algorithm));
             try {
-                var item = export.read(streams(), staged, this::receive);
+                var item = export.read(streams(), staged, this::save);
                 if (streams() && !snapshot.isEmpty()) {
                     // Lets the server finish before the snapshot is deleted.
                     owner.serverError(one);
@@ -300,6 +314,9 @@ record ArchiveDownload(
                                 format,
                                 file,
                                 progress);
+                if (streams()) {
+                    drain(content);
+                }
                 return size;
             } catch (IOException truncated) {
                 LOG.debug("Cannot read the export of {}", one.label(), truncated);
@@ -307,22 +324,9 @@ record ArchiveDownload(
             }
         }
 
-        private BackupItem receive(InputStream content, long length) throws IOException {
-            try {
-                var item = save(content, length);
-                drain(content);
-                return item;
-            } catch (AttributesFound again) {
-                drain(content);
-                throw again;
-            }
-        }
-
         private void drain(InputStream rest) {
             try {
-                if (streams()) {
-                    rest.skipNBytes(owner.route(one).mayBreakOff() ? DRAINED : Long.MAX_VALUE);
-                }
+                rest.skipNBytes(owner.route(one).mayBreakOff() ? DRAINED : Long.MAX_VALUE);
             } catch (IOException | ClientException ended) {
                 // The archive does not depend on the live files, or on how their export ends.
             }

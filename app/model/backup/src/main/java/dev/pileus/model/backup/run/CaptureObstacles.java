@@ -7,6 +7,7 @@ import dev.pileus.model.backup.run.CaptureGroup.Disk;
 import dev.pileus.model.backup.run.Consistency.Mode;
 import dev.pileus.model.backup.store.CaptureFault;
 import dev.pileus.model.backup.store.CaptureFault.Cause;
+import dev.pileus.model.hosts.OwnHost;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;

@@ -18,6 +18,7 @@ import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.state.ApartRules;
 import dev.pileus.model.cluster.state.PlacementGroups;
 import dev.pileus.model.cluster.state.ShutdownLimit;
+import dev.pileus.model.hosts.OwnHost;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;

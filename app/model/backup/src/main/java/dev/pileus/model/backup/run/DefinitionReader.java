@@ -12,7 +12,7 @@ import dev.pileus.model.backup.store.BackupDefinitions.Resource;
 import dev.pileus.model.cluster.Reads;
 import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.cluster.state.RunProgress;
-import dev.pileus.model.cluster.work.WorkRecord;
+import dev.pileus.model.cluster.work.WorkRecords;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +28,8 @@ record DefinitionReader(ServerApi api, BackupSurvey survey, SurveyReads reads) {
 
     /// A restored record or lock would hold work back for good.
     private static boolean isDefinition(Profile profile) {
-        return !WorkRecord.isProfile(profile.name()) && !profile.name().equals(RunProgress.PROFILE);
+        return !WorkRecords.isProfile(profile.name())
+                && !profile.name().equals(RunProgress.PROFILE);
     }
 
     BackupDefinitions read() {

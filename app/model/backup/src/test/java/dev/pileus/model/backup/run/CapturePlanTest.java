@@ -17,6 +17,7 @@ import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.LxdStandIn;
 import dev.pileus.model.cluster.state.ApartRules;
 import dev.pileus.model.cluster.state.ShutdownLimit;
+import dev.pileus.model.hosts.OwnHost;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import java.util.ArrayList;

@@ -9,7 +9,6 @@ import dev.pileus.model.cluster.Trouble.TroubleException;
 import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.cluster.state.ClusterKeys;
-import dev.pileus.model.cluster.work.WorkRecord;
 import dev.pileus.model.cluster.work.WorkRecords;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -55,7 +54,7 @@ final class PartReads {
     }
 
     private static Consumer<ClusterImageDraft> profiles(List<Profile> listed) {
-        var ordinary = listed.stream().filter(profile -> WorkRecord.of(profile).isEmpty()).toList();
+        var ordinary = listed.stream().filter(profile -> !WorkRecords.isRecord(profile)).toList();
         return define(ordinary, ClusterDefinitions::withProfiles)
                 .andThen(draft -> draft.observe(WorkRecords.among(listed)));
     }

@@ -2,6 +2,7 @@ package dev.pileus.model.cluster.state;
 
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.work.ShutdownRecord;
 import dev.pileus.model.cluster.work.WorkClaim;
 import dev.pileus.model.cluster.work.WorkRecord;
 import dev.pileus.model.cluster.work.WorkRecords;
@@ -11,9 +12,9 @@ import dev.pileus.model.text.Tone;
 import java.util.List;
 import java.util.Optional;
 
-/// What consoles are doing to a cluster: their recorded jobs, a rolling maintenance, and the
-/// members that a database repair has left out. All are read from marks in the cluster, so all
-/// consoles and commands agree. Creating the value costs one look-up of a profile.
+/// What consoles are doing to a cluster: their recorded jobs, a rolling maintenance, a shutdown,
+/// and the members that a database repair has left out. All are read from marks in the cluster, so
+/// all consoles and commands agree. Creating the value costs one look-up of a profile.
 public final class OwnWork {
     /// The member setting that marks a member as left out; its value names the survivor. It
     /// disappears with the member, so a new member of the same name is not affected.
@@ -51,6 +52,11 @@ public final class OwnWork {
     /// the image's profiles are current.
     public Optional<RunProgress> run() {
         return run;
+    }
+
+    /// Returns the shutdown that keeps the cluster down.
+    public Optional<ShutdownRecord> shutdown() {
+        return WorkRecords.shutdownIn(image).filter(ShutdownRecord::holds);
     }
 
     /// Returns the run if it is this member's turn.
@@ -126,7 +132,11 @@ public final class OwnWork {
                         jobs.stream()
                                 .filter(job -> job.claim().conflictsWith(claim))
                                 .findFirst()
-                                .map(job -> job.refusal(now)));
+                                .map(job -> job.refusal(now)))
+                .or(() ->
+                        shutdown()
+                                .filter(_ -> claim.needsRunningCluster())
+                                .map(ShutdownRecord::refusal));
     }
 
     /// Returns the job that is changing the state of a member, such as its evacuation.
@@ -141,6 +151,7 @@ public final class OwnWork {
                 .or(() ->
                         jobOn(member.name())
                                 .or(() -> WorkRecord.ofMaintenance(member.member()))
+                                .or(() -> shutdown().map(ShutdownRecord::work))
                                 .map(WorkRecord::attribution));
     }
 

@@ -33,8 +33,19 @@ public record WorkClaim(
         /// A join, or a replacement.
         JOIN,
         BACKUP,
+        SHUTDOWN,
+        STARTUP,
         /// The record is one that this version cannot read.
         UNKNOWN;
+
+        /// Returns whether the job switches the whole cluster off or on.
+        public boolean switchesCluster() {
+            return this == SHUTDOWN || this == STARTUP;
+        }
+
+        private boolean involvesAll() {
+            return this == UNKNOWN || switchesCluster();
+        }
 
         boolean changesMembership() {
             return this == REMOVAL || this == JOIN;
@@ -64,6 +75,11 @@ public record WorkClaim(
         return new WorkClaim(kind, List.of(members), List.of(), List.of(), List.of());
     }
 
+    /// Returns a claim on all instances.
+    public static WorkClaim ofAll(Kind kind) {
+        return new WorkClaim(kind, List.of(), List.of(), ALL, List.of());
+    }
+
     /// Returns this claim with the given instances in place of its own.
     public WorkClaim withInstances(Collection<InstanceKey> keys, List<String> theirServices) {
         var titles = keys.stream().map(InstanceKey::title).toList();
@@ -80,12 +96,17 @@ public record WorkClaim(
 
     /// Returns whether the job changes a member, or moves instances to or from it.
     public boolean involves(String member) {
-        return kind == Kind.UNKNOWN || members.contains(member) || peers.contains(member);
+        return kind.involvesAll() || members.contains(member) || peers.contains(member);
     }
 
     /// Returns whether the job takes a member out of service, so that its user is asked why.
     public boolean takesReason() {
-        return kind == Kind.EVACUATION || kind == Kind.REMOVAL;
+        return kind == Kind.EVACUATION || kind == Kind.REMOVAL || kind == Kind.SHUTDOWN;
+    }
+
+    /// Returns whether the job is refused while the cluster is shut down.
+    public boolean needsRunningCluster() {
+        return !kind.switchesCluster() && kind != Kind.BACKUP;
     }
 
     /// Returns whether two jobs must not run at the same time.
@@ -93,8 +114,8 @@ public record WorkClaim(
         if (kind == Kind.BACKUP || other.kind == Kind.BACKUP) {
             return kind != other.kind && sharesInstance(other);
         }
-        return kind == Kind.UNKNOWN
-                || other.kind == Kind.UNKNOWN
+        return kind.involvesAll()
+                || other.kind.involvesAll()
                 || (kind.changesMembership() && other.kind.changesMembership())
                 || members.stream().anyMatch(other::involves)
                 || other.members.stream().anyMatch(this::involves)

@@ -49,7 +49,7 @@ public record WorkRecord(
     }
 
     /// Returns whether a profile's name is that of a record.
-    public static boolean isProfile(String name) {
+    static boolean isProfile(String name) {
         return PROFILE.matcher(name).matches();
     }
 
@@ -151,7 +151,7 @@ public record WorkRecord(
                     case EVACUATION -> "work.state.evacuation";
                     case RESTORE -> "work.state.restore";
                     case REMOVAL -> "work.state.removal";
-                    case JOIN, MOVE, BACKUP, UNKNOWN -> "work.state.other";
+                    case JOIN, MOVE, BACKUP, SHUTDOWN, STARTUP, UNKNOWN -> "work.state.other";
                 });
     }
 

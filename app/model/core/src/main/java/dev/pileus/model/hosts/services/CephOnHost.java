@@ -174,6 +174,29 @@ record CephOnHost(
         return managers.path("num_standby").asInt(0) + (active ? 1 : 0) > ids.size();
     }
 
+    /// Returns whether `noout` is set for the whole of this Ceph.
+    boolean hasNoout() {
+        return message(health.path("checks").path("OSDMAP_FLAGS").path("summary"))
+                .contains("noout");
+    }
+
+    /// Sets or clears `noout` for the whole of this Ceph.
+    ///
+    /// @throws HostInquiry.UnreachableException if that fails
+    void setNoout(boolean noout) {
+        var script =
+                "say flag timeout 18 %s osd %s noout".formatted(client, noout ? "set" : "unset");
+        var reply = ScriptReply.in(ScriptReply.run(hosts, member, script), "flag");
+        if (!reply.isDone()) {
+            throw new HostInquiry.UnreachableException(reply.failure());
+        }
+    }
+
+    /// Returns whether all data can be read and written.
+    boolean serves() {
+        return !health.path("checks").has("PG_AVAILABILITY");
+    }
+
     /// Returns Ceph's health checks, without those that are muted and do not concern a recovery.
     List<Fault> faults() {
         var faults = new ArrayList<Fault>();

@@ -55,7 +55,7 @@ record ForeignCephService() implements HostService {
         return !clusters(image).isEmpty();
     }
 
-    private static List<String> clusters(ClusterImage image) {
+    static List<String> clusters(ClusterImage image) {
         return HostStatements.onMembers(image).stream()
                 .filter(HostStatements::isCeph)
                 .map(one -> one.substring(one.indexOf(':') + 1))

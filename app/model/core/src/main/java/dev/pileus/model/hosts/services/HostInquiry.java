@@ -122,7 +122,7 @@ public final class HostInquiry {
     }
 
     /// Thrown if a script has not run on the member's host.
-    static final class UnreachableException extends RuntimeException {
+    public static final class UnreachableException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
         private final transient Phrase why;
@@ -131,7 +131,7 @@ public final class HostInquiry {
             this.why = why;
         }
 
-        Phrase why() {
+        public Phrase why() {
             return why;
         }
     }

@@ -50,7 +50,7 @@ final class LeftEvacuatedCheck implements HealthCheck {
 
     private static void report(CheckRun run, MemberImage member, boolean evacuated) {
         var name = member.name();
-        if (OwnWorkFindings.turn(run, name)) {
+        if (OpenWorkCheck.awaitsStartup(run, name) || OwnWorkFindings.turn(run, name)) {
             return;
         }
         run.found(

@@ -11,9 +11,9 @@ import dev.pileus.model.text.Phrase;
 final class OwnWorkFindings {
     private OwnWorkFindings() {}
 
-    /// Reports a member that a repair has left out, or whose outage a run expects.
+    /// Reports a member that a repair has left out, or whose outage a run or a shutdown expects.
     ///
-    /// @return false if it is neither, and nothing was reported
+    /// @return false if it is none of these
     static boolean outage(CheckRun run, MemberImage member) {
         var name = member.name();
         if (OwnWork.isLeftOut(member)) {
@@ -31,9 +31,18 @@ final class OwnWorkFindings {
                             new MemberRequest.Remove(name)));
             return true;
         }
-        return member.reachability().hasFailed()
-                && OwnWork.of(run.image()).expectsOutage(name)
-                && turn(run, name);
+        return isShutDown(run, name)
+                || (member.reachability().hasFailed()
+                        && OwnWork.of(run.image()).expectsOutage(name)
+                        && turn(run, name));
+    }
+
+    /// Returns whether a shutdown explains a member's state, which [OpenWorkCheck] reports once.
+    static boolean isShutDown(CheckRun run, String member) {
+        return OwnWork.of(run.image())
+                .shutdown()
+                .filter(one -> one.hosts().stream().anyMatch(host -> host.name().equals(member)))
+                .isPresent();
     }
 
     /// Reports a member whose turn it is in a rolling maintenance.

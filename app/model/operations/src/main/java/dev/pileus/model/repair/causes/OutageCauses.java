@@ -11,6 +11,7 @@ import java.util.List;
 /// The registry of all [OutageCause]s. Those that other code refers to have a constant.
 public final class OutageCauses {
     public static final OutageCause LEFT_OUT = new LeftOutCause();
+    public static final OutageCause SHUT_DOWN = new ShutDownCause();
     public static final OutageCause HOST_UNREACHABLE = new HostUnreachableCause();
     public static final OutageCause ADDRESS_GONE = new AddressGoneCause();
     public static final OutageCause DATABASE_DAMAGED = new DatabaseDamagedCause();
@@ -51,7 +52,13 @@ public final class OutageCauses {
             return List.of(leftOut.get());
         }
         var findings = faults(member, cluster);
-        if (!explains(findings)) {
+        var shutDown = SHUT_DOWN.find(member, cluster);
+        if (shutDown.isPresent()) {
+            // A fault that would keep the member from starting again still counts.
+            findings.removeIf(
+                    finding -> finding.is(HOST_UNREACHABLE) || finding.is(DAEMON_STOPPED));
+            findings.add(shutDown.get());
+        } else if (!explains(findings)) {
             OTHERWISE.stream()
                     .flatMap(cause -> cause.find(member, cluster).stream())
                     .findFirst()

@@ -1,5 +1,6 @@
 package dev.pileus.model.repair.diagnosis;
 
+import dev.pileus.model.cluster.work.ShutdownRecord;
 import dev.pileus.model.repair.causes.EvidenceTexts;
 import dev.pileus.model.repair.causes.OutageCauses;
 import dev.pileus.model.repair.evidence.ClusterEvidence;
@@ -67,6 +68,9 @@ public record ClusterDiagnosis(
         if (!complete) {
             return Remark.neutral("diagnosis.summary.asking");
         }
+        if (evidence.shutdown().isPresent() && faulty().isEmpty()) {
+            return shutDown(evidence.shutdown().get());
+        }
         if (isOutOfReach()) {
             return new Remark(
                     Tone.DANGER,
@@ -86,6 +90,23 @@ public record ClusterDiagnosis(
                             beginning());
         }
         return new Remark(Tone.DANGER, outage(down), beginning());
+    }
+
+    private Remark shutDown(ShutdownRecord shutdown) {
+        var on = evidence.members().stream().filter(one -> one.isUp() || one.responds()).toList();
+        var voters = Phrase.firstOf(shutdown.voters(), shutdown.voters().size(), ", ");
+        var state =
+                on.isEmpty()
+                        ? Phrase.of("shutdown.state.silent")
+                        : Phrase.of(
+                                "shutdown.state.on", EvidenceTexts.names(on.stream()), on.size());
+        var next =
+                evidence.roster().hasLeader()
+                        ? Phrase.of("shutdown.state.advice")
+                        : Phrase.of(
+                                "shutdown.state.voters", shutdown.voters().size() / 2 + 1, voters);
+        return new Remark(
+                Tone.NEUTRAL, shutdown.headline(), new Phrase.Joined(" ", List.of(state, next)));
     }
 
     private Phrase outage(List<MemberReading> down) {

@@ -1,7 +1,6 @@
 package dev.pileus.model.repair.diagnosis;
 
 import dev.pileus.model.change.Sources;
-import dev.pileus.model.history.HistoryFolder;
 import dev.pileus.model.hosts.HostSettings;
 import dev.pileus.model.hosts.Hosts;
 import dev.pileus.model.hosts.SavedHosts;
@@ -37,10 +36,7 @@ public record DiagnosisService(Sources sources, Hosts hosts) {
             throws InterruptedException {
         var source =
                 new ConnectionEvidence(
-                        sources.connection(),
-                        hosts,
-                        new HistoryFolder(sources.book().directory()),
-                        sources.clock());
+                        sources.connection(), hosts, sources.book().directory(), sources.clock());
         var evidence =
                 new EvidenceRun(source, wanted, sources.clock())
                         .run(

@@ -1,5 +1,6 @@
 package dev.pileus.model.repair.evidence;
 
+import dev.pileus.model.cluster.work.ShutdownRecord;
 import dev.pileus.trust.Fingerprint;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -62,6 +63,11 @@ public final class ClusterEvidence {
 
     public boolean hasExpired(X509Certificate shown) {
         return hasExpired(shown, at);
+    }
+
+    /// Returns the shutdown that keeps the cluster down, as far as this computer knows.
+    public Optional<ShutdownRecord> shutdown() {
+        return roster.shutdown();
     }
 
     public Roster roster() {

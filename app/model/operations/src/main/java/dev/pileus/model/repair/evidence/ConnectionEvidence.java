@@ -3,11 +3,15 @@ package dev.pileus.model.repair.evidence;
 import dev.pileus.api.Certificate;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberStatus;
+import dev.pileus.api.Project;
 import dev.pileus.client.ClientException;
 import dev.pileus.client.Endpoint;
 import dev.pileus.client.HostAddress;
 import dev.pileus.model.change.StepPlan;
+import dev.pileus.model.cluster.Reads;
 import dev.pileus.model.cluster.Trouble;
+import dev.pileus.model.cluster.work.ShutdownRecord;
+import dev.pileus.model.cluster.work.WorkRecords;
 import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.connections.OpeningTexts;
 import dev.pileus.model.history.HistoryFolder;
@@ -18,8 +22,10 @@ import dev.pileus.model.hosts.Hosts;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
 import dev.pileus.model.repair.RaftMembers;
 import dev.pileus.model.repair.evidence.Roster.Source;
+import dev.pileus.model.shutdown.ShutdownNote;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.Fingerprint;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.Comparator;
@@ -48,6 +54,7 @@ public final class ConnectionEvidence implements EvidenceSource {
     private final ClusterConnection connection;
     private final HostReader hosts;
     private final HistoryFolder history;
+    private final ShutdownNote note;
     private final InstantSource time;
     private final MemberPorts ports;
     private volatile Endpoint entry;
@@ -55,11 +62,15 @@ public final class ConnectionEvidence implements EvidenceSource {
     /// Why a server that works has not listed its members.
     private volatile @Nullable Phrase refusal;
 
+    /// Creates the source.
+    ///
+    /// @param directory the console's configuration directory
     public ConnectionEvidence(
-            ClusterConnection connection, Hosts hosts, HistoryFolder history, InstantSource time) {
+            ClusterConnection connection, Hosts hosts, Path directory, InstantSource time) {
         this.connection = connection;
         this.hosts = new HostReader(hosts);
-        this.history = history;
+        history = new HistoryFolder(directory);
+        note = ShutdownNote.in(directory, connection.lastCluster());
         this.time = time;
         ports = new MemberPorts(connection.api());
         entry = connection.api().firstEndpoint();
@@ -67,9 +78,27 @@ public final class ConnectionEvidence implements EvidenceSource {
 
     @Override
     public Roster remembered() {
+        var shutdown = note.read();
+        return shutdown.map(ConnectionEvidence::noted).orElseGet(this::recorded).with(shutdown);
+    }
+
+    private static Roster noted(ShutdownRecord shutdown) {
+        var members =
+                shutdown.hosts().stream()
+                        .map(host ->
+                                new DatabaseMember(
+                                        host.name(),
+                                        host.url(),
+                                        host.voter() ? "voter" : "",
+                                        Optional.empty()))
+                        .toList();
+        return Roster.of(Source.HISTORY, shutdown.work().since(), members);
+    }
+
+    private Roster recorded() {
         return history.find(connection.lastCluster())
                 .flatMap(store -> LastMap.of(store, time))
-                .map(ConnectionEvidence::recorded)
+                .map(ConnectionEvidence::mapped)
                 .filter(roster -> !roster.members().isEmpty())
                 .orElseGet(() ->
                         Roster.of(
@@ -85,7 +114,7 @@ public final class ConnectionEvidence implements EvidenceSource {
                                         .toList()));
     }
 
-    private static Roster recorded(PastMoment.Recorded map) {
+    private static Roster mapped(PastMoment.Recorded map) {
         var members =
                 map.state().members().stream().map(member -> member.image().member()).toList();
         return Roster.of(Source.HISTORY, map.at(), Roster.entries(members));
@@ -111,7 +140,8 @@ public final class ConnectionEvidence implements EvidenceSource {
         var working = first(calls);
         if (working.isPresent()) {
             entry = working.get().getKey();
-            return Roster.ofCluster(working.get().getValue(), trusted(), time.instant());
+            return Roster.ofCluster(working.get().getValue(), trusted(), time.instant())
+                    .with(shutdown());
         }
         if (refusal != null) {
             throw new StepPlan.FailedException(refusal);
@@ -120,8 +150,16 @@ public final class ConnectionEvidence implements EvidenceSource {
                 .findFirst()
                 .map(Roster::entries)
                 .or(() -> fromDisks(known))
-                .map(members -> Roster.of(Source.COPY, time.instant(), members))
+                .map(members ->
+                        Roster.of(Source.COPY, time.instant(), members).with(known.shutdown()))
                 .orElse(known);
+    }
+
+    /// Reads the cluster's record, so that a note does not outlive another console's startup.
+    private Optional<ShutdownRecord> shutdown() {
+        Reads.attempt(() -> ports.at(entry).profiles().list(Project.DEFAULT))
+                .ifPresent(profiles -> note.keep(WorkRecords.among(profiles).shutdown()));
+        return note.read();
     }
 
     private List<Endpoint> entries(Roster known) {

@@ -108,7 +108,9 @@ public final class EvidenceRun {
             if (listed.hasLeader()
                     && votersFirst(reading -> reading.isUp() && reading.member().isVoter()).count()
                             <= voters / 2) {
-                askAll(Roster.of(Roster.Source.COPY, listed.at(), listed.members()));
+                askAll(
+                        Roster.of(Roster.Source.COPY, listed.at(), listed.members())
+                                .with(listed.shutdown()));
             }
             var hosts = hostsToRead();
             var peers = peers();

@@ -1,6 +1,7 @@
 package dev.pileus.model.repair.evidence;
 
 import dev.pileus.api.ClusterMember;
+import dev.pileus.model.cluster.work.ShutdownRecord;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
 import dev.pileus.model.text.Phrase;
 import java.time.Instant;
@@ -14,12 +15,14 @@ import java.util.stream.Collectors;
 ///
 /// @param listed the cluster's own entries, by name; empty unless the source is the cluster
 /// @param trusted the fingerprints of the members in the trust store; empty if it was not read
+/// @param shutdown the cluster's own record or, while it has no leader, this computer's copy
 public record Roster(
         Source source,
         Instant at,
         List<DatabaseMember> members,
         Map<String, ClusterMember> listed,
-        Set<String> trusted) {
+        Set<String> trusted,
+        Optional<ShutdownRecord> shutdown) {
     public Roster {
         members = List.copyOf(members);
         listed = Map.copyOf(listed);
@@ -44,11 +47,15 @@ public record Roster(
                                         ClusterMember::serverName,
                                         member -> member,
                                         (first, _) -> first));
-        return new Roster(Source.CLUSTER, at, entries(members), listed, trusted);
+        return new Roster(Source.CLUSTER, at, entries(members), listed, trusted, Optional.empty());
     }
 
     public static Roster of(Source source, Instant at, List<DatabaseMember> members) {
-        return new Roster(source, at, members, Map.of(), Set.of());
+        return new Roster(source, at, members, Map.of(), Set.of(), Optional.empty());
+    }
+
+    public Roster with(Optional<ShutdownRecord> known) {
+        return new Roster(source, at, members, listed, trusted, known);
     }
 
     static List<DatabaseMember> entries(List<ClusterMember> members) {

@@ -168,6 +168,7 @@ public record OutageMap(
         var missing =
                 diagnosis
                         .filter(known -> known.complete() && !known.isOutOfReach())
+                        .filter(known -> known.evidence().shutdown().isEmpty())
                         .map(ClusterDiagnosis::missingVoters)
                         .orElse(List.of());
         var held = new HashMap<String, List<InstanceKey>>();

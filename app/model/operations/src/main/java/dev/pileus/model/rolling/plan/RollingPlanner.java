@@ -5,6 +5,7 @@ import dev.pileus.model.change.Right;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.IdentityView;
+import dev.pileus.model.cluster.state.OwnWork;
 import dev.pileus.model.cluster.work.WorkRecords;
 import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.health.survey.CephSurvey;
@@ -98,6 +99,7 @@ public final class RollingPlanner {
                 .forEach(gate -> obstacles.add(gate.text()));
         var all = new ArrayList<Remark>();
         RunMarker.in(image).ifPresent(marker -> all.add(marker.remark()));
+        OwnWork.of(image).shutdown().ifPresent(shutdown -> all.add(shutdown.refusal()));
         WorkRecords.in(image).stream()
                 .filter(work -> work.claim().kind().disturbsRun())
                 .forEach(work -> all.add(work.refusal(image.takenAt())));

@@ -2,6 +2,7 @@ package dev.pileus.model.repair.diagnosis;
 
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Json;
+import dev.pileus.model.cluster.work.ShutdownRecord;
 import dev.pileus.model.hosts.Dial;
 import dev.pileus.model.repair.evidence.ClusterEvidence;
 import dev.pileus.model.repair.evidence.HostReading;
@@ -38,6 +39,7 @@ final class OutageScene {
     final Member m3 = new Member(3);
     boolean hasLeader = true;
     Set<String> trusted = Set.of();
+    Optional<ShutdownRecord> shutdown = Optional.empty();
 
     static final class Member {
         private final int number;
@@ -147,7 +149,7 @@ final class OutageScene {
         var roster = hasLeader ? listed : Roster.of(Roster.Source.HISTORY, NOW, listed.members());
         return ClusterDiagnosis.of(
                 new ClusterEvidence(
-                        roster,
+                        roster.with(shutdown),
                         Stream.of(m1, m2, m3).map(member -> member.reading(roster)).toList(),
                         Optional.of(Fingerprint.of(VALID)),
                         NOW),

@@ -1,6 +1,9 @@
-package dev.pileus.model.backup.run;
+package dev.pileus.model.hosts;
 
 import dev.pileus.api.Instance;
+import dev.pileus.client.HostAddress;
+import java.io.IOException;
+import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.util.HashSet;
@@ -13,10 +16,10 @@ import org.slf4j.LoggerFactory;
 /// The computer on which the console runs, which may itself be an instance of the cluster.
 ///
 /// @param addresses the MAC addresses of its interfaces, in lower case
-record OwnHost(Set<String> addresses) {
+public record OwnHost(Set<String> addresses) {
     private static final Logger LOG = LoggerFactory.getLogger(OwnHost.class);
 
-    static OwnHost read() {
+    public static OwnHost read() {
         var addresses = new HashSet<String>();
         try {
             for (var link : NetworkInterface.networkInterfaces().toList()) {
@@ -31,9 +34,20 @@ record OwnHost(Set<String> addresses) {
         return new OwnHost(addresses);
     }
 
-    /// Returns whether the console runs in an instance. A pause of that would also freeze the
-    /// processes that are to resume it.
-    boolean isInside(Instance instance) {
+    /// Returns whether a member's address is one of this computer, as in the sandbox.
+    public static boolean has(HostAddress member) {
+        try {
+            var address = InetAddress.getByName(member.host());
+            return address.isLoopbackAddress()
+                    || NetworkInterface.getByInetAddress(address) != null;
+        } catch (IOException unresolved) {
+            return false;
+        }
+    }
+
+    /// Returns whether the console runs in an instance. A pause or a stop of that would also end
+    /// the console's work.
+    public boolean isInside(Instance instance) {
         return instance.expandedDevices().entrySet().stream()
                 .filter(device -> "nic".equals(device.getValue().get("type")))
                 .map(nic ->
