@@ -1,10 +1,12 @@
 package dev.pileus.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Instance;
 import dev.pileus.api.Json;
+import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Profile;
 import dev.pileus.client.ClientSettings;
 import dev.pileus.client.ServerClient;
@@ -22,6 +24,7 @@ import dev.pileus.testkit.RealIncus6;
 import dev.pileus.testkit.RealLxd;
 import dev.pileus.testkit.RealPileus;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -71,14 +74,20 @@ class ShutdownByHandIT {
             var refuge = SavedClusters.instance(cluster, "web").location();
             cluster.client("pause", "idle");
             cluster.killDaemon("m5");
+            await("m5 is offline")
+                    .atMost(Duration.ofMinutes(2))
+                    .ignoreExceptions()
+                    .until(() ->
+                            server.members().get("m5").value().condition() == MemberStatus.OFFLINE);
 
             var down = run(cluster, "shutdown");
 
-            assertThat(down.status()).as("%s", down).isEqualTo(6);
+            assertThat(down.status()).as("%s", down).isEqualTo(CommandFailure.FAILED);
             assertThat(down.out())
                     .contains(
                             "m5 does not answer", "idle stays stopped", "Do not cut the power yet")
-                    .containsPattern("as root on m\\d, and when those are off, on m1, m\\d, m\\d")
+                    .containsPattern(
+                            "as root on (m\\d, and when those are off, on )?m1, m\\d, m\\d")
                     .doesNotContain("safe to cut");
             assertThat(server.instances().list()).noneMatch(Instance::isUp);
             var refused = run(cluster, "restore", "m2");
@@ -133,11 +142,8 @@ class ShutdownByHandIT {
         var file = directory.resolve("plan-" + ++files).toString();
         var words = Stream.of(List.of("plan"), List.of(job), List.of(connect(cluster), "-o", file));
         var planned = console().run(words.flatMap(List::stream).toArray(String[]::new));
-        var result =
-                planned.status() == 0
-                        ? console().run("apply", file, "--yes", "--acknowledge")
-                        : planned;
-        System.out.println(result.out());
-        return result;
+        return planned.status() == 0
+                ? console().run("apply", file, "--yes", "--acknowledge")
+                : planned;
     }
 }

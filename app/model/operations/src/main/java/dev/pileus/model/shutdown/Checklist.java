@@ -35,6 +35,7 @@ interface Checklist extends StepPlan {
                 "plan.why");
     }
 
+    /// A plan file holds no names, since a step concerns whatever runs or answers at its time.
     @Override
     default List<PlanSheet.Row> rows(Messages messages) {
         return steps().stream()
@@ -46,7 +47,8 @@ interface Checklist extends StepPlan {
                                 "",
                                 messages.text(step.effect()),
                                 "",
-                                Tone.OK))
+                                Tone.OK,
+                                List.of(messages.text(step.action()))))
                 .toList();
     }
 

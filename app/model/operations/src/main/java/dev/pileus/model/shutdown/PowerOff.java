@@ -7,17 +7,19 @@ import dev.pileus.client.Timeouts;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.Task;
-import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.cluster.live.PortProbe;
 import dev.pileus.model.cluster.work.ShutdownRecord;
 import dev.pileus.model.cluster.work.ShutdownRecord.Host;
 import dev.pileus.model.hosts.HostReply;
 import dev.pileus.model.hosts.HostTarget;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Remark;
+import dev.pileus.model.text.Tone;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -47,6 +49,11 @@ record PowerOff(Site site) implements Task {
 
     @Override
     public void run(StepContext context) {
+        var _ = doubts(context);
+    }
+
+    /// Does the work, and returns why the power must not be cut yet; empty if it may.
+    Optional<Remark> doubts(StepContext context) {
         var ledger = site.ledger(context);
         var answering = new MemberStates(context).answering();
         var hosts = ledger.change(before -> MemberStates.noting(before, answering)).hosts();
@@ -72,8 +79,7 @@ record PowerOff(Site site) implements Task {
         ledger.change(before -> before.at(ShutdownRecord.Stage.OFF));
         var lastLeft = firstLeft.isEmpty() ? switchOff(context.part(0.5, 1), last) : last;
         if (!lastLeft.isEmpty()) {
-            context.readBack().found(instructions(firstLeft, lastLeft));
-            return;
+            return Optional.of(instructions(firstLeft, lastLeft));
         }
         Retry.pause(AFTERGLOW);
         awaitSilence(context.withShare(_ -> {}), hosts);
@@ -87,16 +93,9 @@ record PowerOff(Site site) implements Task {
                         Lists.plus(
                                 names(unseen),
                                 names(probe(hosts, result -> result != PortProbe.Result.SILENT))));
-        if (!doubtful.isEmpty()) {
-            context.readBack()
-                    .found(
-                            ResultFinding.notConfirmed(
-                                    Phrase.of(
-                                            "shutdown.unproven",
-                                            Lists.named(doubtful),
-                                            doubtful.size()),
-                                    Phrase.of("shutdown.afterwards")));
-        }
+        return Optional.of(
+                        Remark.caution("shutdown.unproven", Lists.named(doubtful), doubtful.size()))
+                .filter(_ -> !doubtful.isEmpty());
     }
 
     /// Refuses if anything has been started or restored since the earlier steps.
@@ -177,7 +176,7 @@ record PowerOff(Site site) implements Task {
                 .toList();
     }
 
-    private static ResultFinding instructions(List<Host> first, List<Host> last) {
+    private static Remark instructions(List<Host> first, List<Host> last) {
         var order =
                 first.isEmpty()
                         ? Phrase.of("shutdown.byHand", ORDER, String.join(", ", names(last)))
@@ -187,9 +186,8 @@ record PowerOff(Site site) implements Task {
                                 String.join(", ", names(first)),
                                 String.join(", ", names(last)));
         var on = Lists.plus(names(first), names(last));
-        return ResultFinding.notConfirmed(
-                Phrase.of("shutdown.stillOn", Lists.named(on), on.size()),
-                new Phrase.Joined("\n", List.of(order, Phrase.of("shutdown.afterwards"))));
+        return new Remark(
+                Tone.CAUTION, Phrase.of("shutdown.stillOn", Lists.named(on), on.size()), order);
     }
 
     private static List<String> names(List<Host> hosts) {

@@ -4,7 +4,9 @@ import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Instance;
 import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.Effect;
+import dev.pileus.model.change.Outcome;
 import dev.pileus.model.change.PlanFacts;
+import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.Task;
 import dev.pileus.model.cluster.ClusterImage;
@@ -156,6 +158,28 @@ record ShutdownPlan(
     @Override
     public Optional<WorkClaim> claim() {
         return Optional.of(WorkClaim.ofAll(WorkClaim.Kind.SHUTDOWN));
+    }
+
+    /// Ends as done only if it is safe to cut the power, since a script may go on to do that.
+    @Override
+    public Outcome run(StepContext context, Progress progress) {
+        var doubts = new ArrayList<Remark>();
+        var outcome =
+                runSteps(
+                        context,
+                        progress,
+                        step ->
+                                step.task() instanceof PowerOff last
+                                        ? own -> last.doubts(own).ifPresent(doubts::add)
+                                        : step.task());
+        if (doubts.isEmpty()) {
+            return outcome;
+        }
+        var prepared =
+                new Remark(
+                        Tone.OK, Phrase.of("shutdown.prepared"), Phrase.of("shutdown.afterwards"));
+        return new Outcome(
+                false, List.of(doubts.getFirst(), prepared), outcome.states(), Optional.empty());
     }
 
     /// Stays on the screen, since the user must act on it.

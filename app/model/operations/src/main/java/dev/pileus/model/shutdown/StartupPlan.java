@@ -120,11 +120,6 @@ record StartupPlan(List<Step> steps, int instances, List<Remark> verdicts, List<
         return Optional.of(WorkClaim.ofAll(WorkClaim.Kind.STARTUP));
     }
 
-    @Override
-    public Remark result() {
-        return new Remark(Tone.ACCENT, text("done"));
-    }
-
     /// Takes the record over, and waits for the members that it names.
     private record Gathering(Site site, Duration patience) implements Task {
         @Override

@@ -60,9 +60,9 @@ class ShutdownDiagnosisTest {
 
     @Test
     void aFaultThatWouldKeepAMemberDownIsStillReported() {
-        scene.m1.port(State.STARTING).certificate = OutageScene.EXPIRED;
+        scene.m1.stopped().host("space 0 4096 10 100");
 
-        assertThat(scene.causes()).contains("m1 CERTIFICATE_EXPIRED");
+        assertThat(scene.causes()).contains("m1 DISK_FULL");
         assertThat(scene.diagnosis().summary().tone()).isEqualTo(Tone.DANGER);
     }
 }
