@@ -77,7 +77,7 @@ class ClusterShutdownIT {
                     "Note what runs: running",
                     "Stop the instances: running",
                     "into maintenance: running",
-                    "Power the hosts off: running");
+                    "to power off: running");
             killWhileTheVotersGoOff(evening, hosts);
             startWithoutOneHost(morning, hosts);
         }

@@ -160,7 +160,7 @@ final class WorkLease implements AutoCloseable {
     private boolean hasEnded(WorkRecord other, WorkRecords records) {
         return !other.id().equals(work.id())
                 && (other.isVoid(time.instant())
-                        || records.hasSwitchedOff(other)
+                        || records.hasSwitchedOff(other, time.instant())
                         || other.isCompletedRemoval(this::members));
     }
 

@@ -21,6 +21,7 @@ final class Batch {
 
     private final StepContext context;
     private final int total;
+    private final int atOnce;
     private final AtomicInteger ended = new AtomicInteger();
     private final Map<String, Phrase> failures = new ConcurrentSkipListMap<>();
 
@@ -28,6 +29,11 @@ final class Batch {
     ///
     /// @param total the number of items in all calls of [#run]
     Batch(StepContext context, int total) {
+        this(context, total, AT_ONCE);
+    }
+
+    Batch(StepContext context, int total, int atOnce) {
+        this.atOnce = atOnce;
         this.context = context;
         this.total = total;
     }
@@ -38,7 +44,7 @@ final class Batch {
     <T> void run(List<T> items, Function<T, String> name, Consumer<T> work) {
         try {
             ParallelReads.forEach(
-                    items, AT_ONCE, item -> attempt(name.apply(item), () -> work.accept(item)));
+                    items, atOnce, item -> attempt(name.apply(item), () -> work.accept(item)));
         } catch (InterruptedException cancelled) {
             Thread.currentThread().interrupt();
             throw new FailedException(Phrase.of("plan.stopped"));

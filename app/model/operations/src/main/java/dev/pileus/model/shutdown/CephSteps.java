@@ -1,5 +1,6 @@
 package dev.pileus.model.shutdown;
 
+import dev.pileus.model.change.StepPlan;
 import dev.pileus.base.Deadline;
 import dev.pileus.base.Retry;
 import dev.pileus.model.change.StepContext;
@@ -11,8 +12,8 @@ import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.List;
 
-/// Tells Ceph of a shutdown and of its end. No step fails, since neither the hosts nor the
-/// instances should wait for a flag; the result then gives the command.
+/// Tells Ceph of a shutdown and of its end. Neither the hosts nor the instances wait for a flag that
+/// cannot be changed; the result then gives the command.
 final class CephSteps {
     private CephSteps() {}
 
@@ -55,16 +56,13 @@ final class CephSteps {
                 context.share().accept(0);
                 try {
                     ceph.set(flag, false);
+                ledger.change(
+                        before -> before.withNoout(Lists.minus(before.noout(), List.of(flag))));
                 } catch (HostInquiry.UnreachableException failed) {
-                    context.readBack()
-                            .note(
-                                    Phrase.of(
-                                            "shutdown.ceph.uncleared",
+                    throw new StepPlan.FailedException(Phrase.of("shutdown.ceph.uncleared",
                                             CephFlags.command(flag, false),
                                             failed.why()));
                 }
-                ledger.change(
-                        before -> before.withNoout(Lists.minus(before.noout(), List.of(flag))));
             }
         }
 

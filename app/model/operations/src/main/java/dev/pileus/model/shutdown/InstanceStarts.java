@@ -1,5 +1,6 @@
 package dev.pileus.model.shutdown;
 
+import dev.pileus.model.cluster.Reads;
 import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
 import dev.pileus.base.Deadline;
@@ -61,10 +62,18 @@ record InstanceStarts(Site site, Duration patience) implements Task {
                                     context.withShare(_ -> {}),
                                     one,
                                     noted.ephemeral().contains(Lists.title(one))));
-            var back = Lists.minus(Lists.titles(group), batch.failed());
+            // One that runs is back even if it is not ready, so that no later run starts it again.
+            var failed = Set.copyOf(batch.failed());
+            var back = Lists.titles(group.stream().filter(one -> !failed.contains(Lists.title(one)) || runs(context, one)).toList());
             ledger.change(before -> without(before, back));
         }
         batch.require("shutdown.failed.start");
+    }
+
+    private static boolean runs(StepContext context, Instance listed) {
+        return Reads.attempt(() -> context.server().instances().get(listed.project(), listed.name()))
+                .filter(now -> now.value().isUp())
+                .isPresent();
     }
 
     /// Drops the instances that have been deleted or renamed since the shutdown.

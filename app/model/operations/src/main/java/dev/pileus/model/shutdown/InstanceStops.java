@@ -1,5 +1,6 @@
 package dev.pileus.model.shutdown;
 
+import java.util.Set;
 import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
 import dev.pileus.client.ClientException;
@@ -43,6 +44,12 @@ record InstanceStops(Site site, boolean force) implements Task {
                         .toList();
     }
 
+    /// Returns those in an error state on the given members, such as a machine that has panicked.
+    static List<Instance> broken(List<Instance> instances, List<String> answering) {
+        var members = Set.copyOf(answering);
+        return instances.stream().filter(one -> one.statusCode() == StatusCode.ERROR && members.contains(one.location())).toList();
+    }
+
     @Override
     public void run(StepContext context) {
         int round = 0;
@@ -72,9 +79,14 @@ record InstanceStops(Site site, boolean force) implements Task {
         }
         try {
             InstanceStop.resumeIfPaused(context, listed);
-            InstanceStop.shutDown(context, limit);
+            InstanceStop.shutDown(context, limit.isImmediate() ? limit : new ShutdownLimit(key, limit.seconds(), false));
         } catch (InstanceStop.SlowShutdownException slow) {
-            throw new FailedException(Phrase.of("shutdown.slow", limit.seconds()));
+            if (!force && !limit.forces()) {
+                throw new FailedException(Phrase.of("shutdown.slow", limit.seconds()));
+            }
+            // The plan has announced this, so it is no difference that would hide the verdict.
+            InstanceStop.force(context, key);
+            context.readBack().note(Phrase.of("pause.forced", key.title(), limit.seconds()));
         } catch (ClientException | FailedException failure) {
             // A killed console, or the guest itself, may have begun the shutdown.
             if (!InstanceStop.awaitLate(context, limit)) {
@@ -83,11 +95,10 @@ record InstanceStops(Site site, boolean force) implements Task {
         }
     }
 
-    private ShutdownLimit limit(Instance instance) {
+    static ShutdownLimit limit(Instance instance) {
         if (instance.setting("boot.host_shutdown_action").equals("force-stop")) {
             return new ShutdownLimit(InstanceKey.of(instance), 0, true);
         }
-        var usual = ShutdownLimit.forMove(instance);
-        return new ShutdownLimit(usual.instance(), usual.seconds(), force || usual.forces());
+        return ShutdownLimit.forMove(instance);
     }
 }

@@ -1,5 +1,9 @@
 package dev.pileus.model.shutdown;
 
+import dev.pileus.api.Product;
+import dev.pileus.api.StatusCode;
+import dev.pileus.model.instances.mover.InstanceWork;
+import java.util.Map;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
@@ -72,6 +76,11 @@ record MemberStates(StepContext context) {
                 .list();
     }
 
+    /// Returns a batch for changing members, of which LXD 6.8 and later allow one at a time.
+    static Batch batch(StepContext context, int members) {
+        return context.server().server().get().product() == Product.LXD ? new Batch(context, members, 1) : new Batch(context, members);
+    }
+
     void evacuate(String member, Capabilities capabilities) {
         if (settled(member) != MemberStatus.EVACUATED) {
             var calls = context.server().members();
@@ -84,14 +93,18 @@ record MemberStates(StepContext context) {
         }
     }
 
-    /// Restores a member, which starts its networks. Instances that an earlier evacuation has moved
-    /// stay where they are.
+    /// Restores a member, which starts its networks. The server is kept from moving instances back,
+    /// and from starting those that ran at some earlier reboot of the host.
     void restore(String member, List<Instance> instances) {
         if (settled(member).inMaintenance()) {
             Origins.away(instances, member).stream()
                     .filter(Origins::isKnownToServer)
                     .forEach(one ->
                             DisplacedInstances.withholdFromServer(context, InstanceKey.of(one)));
+            instances.stream()
+                    .filter(one -> one.location().equals(member) && one.statusCode() == StatusCode.STOPPED)
+                    .filter(one -> one.volatileKey(Instance.LAST_POWER).equals("RUNNING"))
+                    .forEach(one -> new InstanceWork(context).set(InstanceKey.of(one), _ -> Map.of(Instance.LAST_POWER, "STOPPED")));
             context.finish(context.server().members().restore(member, ""), LIMIT);
         }
     }

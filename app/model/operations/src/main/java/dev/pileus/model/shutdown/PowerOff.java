@@ -1,5 +1,6 @@
 package dev.pileus.model.shutdown;
 
+import dev.pileus.base.Deadline;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.base.Retry;
@@ -41,8 +42,10 @@ record PowerOff(Site site) implements Task {
     private static final Timeouts PROBE =
             new Timeouts(Duration.ofSeconds(2), Duration.ofSeconds(2), Duration.ofSeconds(4));
     private static final int PROBES_AT_ONCE = 128;
-    private static final Retry WAITING =
-            Retry.every(Duration.ofSeconds(1)).within(Duration.ofMinutes(10));
+    private static final Duration LIMIT = Duration.ofMinutes(10);
+
+    /// How long no other console may start the cluster after the last write.
+    private static final Duration LAST_ORDERS = Duration.ofSeconds(90);
 
     /// What a host needs after its network is down, to unmount its disks.
     private static final Duration AFTERGLOW = Duration.ofSeconds(10);
@@ -53,49 +56,50 @@ record PowerOff(Site site) implements Task {
     }
 
     /// Does the work, and returns why the power must not be cut yet; empty if it may.
-    Optional<Remark> doubts(StepContext context) {
+    List<Remark> doubts(StepContext context) {
         var ledger = site.ledger(context);
         var answering = new MemberStates(context).answering();
         var hosts = ledger.change(before -> MemberStates.noting(before, answering)).hosts();
         requireRest(context, answering);
         var entry = context.server().server().get().environment().serverName();
-        var all =
-                context.server().members().list().stream().map(ClusterMember::serverName).toList();
-        var unknown = Lists.minus(all, names(hosts));
+        var all = context.server().members().list().stream().map(ClusterMember::serverName).toList();
 
         var responding = responding(hosts);
         var answers = answering.stream().map(ClusterMember::serverName).collect(Collectors.toSet());
-        var on =
-                hosts.stream()
-                        .filter(one -> answers.contains(one.name()) || responding.contains(one))
-                        .toList();
-        var last =
-                on.stream()
-                        .filter(one -> one.voter() || one.name().equals(entry) || site.isOwn(one))
-                        .toList();
+        var on = hosts.stream().filter(one -> answers.contains(one.name()) || responding.contains(one)).toList();
+        var last = on.stream().filter(one -> one.voter() || one.name().equals(entry) || site.isOwn(one) || site.isBastion(one)).toList();
         var first = on.stream().filter(one -> !last.contains(one)).toList();
 
-        var firstLeft = switchOff(context.part(0, 0.5), first);
-        ledger.change(before -> before.at(ShutdownRecord.Stage.OFF));
-        var lastLeft = firstLeft.isEmpty() ? switchOff(context.part(0.5, 1), last) : last;
-        if (!lastLeft.isEmpty()) {
-            return Optional.of(instructions(firstLeft, lastLeft));
+        var firstReached = identified(context.part(0, 0.1), first);
+        switchOff(context.part(0.1, 0.5), firstReached);
+        var firstLeft = Lists.minus(names(first), names(firstReached));
+        var lastReached = firstLeft.isEmpty() ? identified(context.part(0.5, 0.6), last) : List.<Host>of();
+        var seenOff = firstReached.stream().filter(responding::contains).toList();
+        ledger.change(before -> ending(before, seenOff));
+        switchOff(context.part(0.6, 1), lastReached);
+        var lastLeft = Lists.minus(names(last), names(lastReached));
+
+        var proven = hosts.stream().filter(one -> one.off() || responding.contains(one)).toList();
+        var doubtful = Lists.minus(all, Lists.plus(names(proven), Lists.plus(firstLeft, lastLeft)));
+        var doubts = new ArrayList<Remark>();
+        if (lastLeft.isEmpty()) {
+            awaitAfterglow(context.withShare(_ -> {}), hosts);
+            doubtful = Lists.plus(doubtful, names(probe(hosts, result -> result != PortProbe.Result.SILENT)));
+        } else {
+            doubts.add(instructions(firstLeft, lastLeft));
         }
-        Retry.pause(AFTERGLOW);
-        awaitSilence(context.withShare(_ -> {}), hosts);
-        var unseen =
-                responding.isEmpty()
-                        ? hosts
-                        : on.stream().filter(one -> !responding.contains(one)).toList();
-        var doubtful =
-                Lists.plus(
-                        unknown,
-                        Lists.plus(
-                                names(unseen),
-                                names(probe(hosts, result -> result != PortProbe.Result.SILENT))));
-        return Optional.of(
-                        Remark.caution("shutdown.unproven", Lists.named(doubtful), doubtful.size()))
-                .filter(_ -> !doubtful.isEmpty());
+        if (!doubtful.isEmpty()) {
+            doubts.add(Remark.caution("shutdown.unproven", Lists.named(doubtful), doubtful.size()));
+        }
+        return doubts;
+    }
+
+    /// Returns the last record that the cluster can store.
+    private ShutdownRecord ending(ShutdownRecord before, List<Host> seenOff) {
+        var hosts = before.hosts().stream().map(one -> seenOff.contains(one) ? one.switchedOff() : one);
+        return before.withHosts(hosts.toList())
+                .by(before.work().postponed(site.sources().clock().instant().plus(LAST_ORDERS)))
+                .at(ShutdownRecord.Stage.OFF);
     }
 
     /// Refuses if anything has been started or restored since the earlier steps.
@@ -112,19 +116,26 @@ record PowerOff(Site site) implements Task {
         }
     }
 
-    /// Powers off the hosts that it reaches, and returns the others. Identifies all before it
-    /// orders any, so that a wrong destination leaves the quorum for another attempt.
-    private List<Host> switchOff(StepContext context, List<Host> wave) {
-        var reached =
-                wave.stream().filter(one -> site.hasSsh(one.name()) && !site.isOwn(one)).toList();
+    /// Returns the hosts that the console can power off. It identifies all before it orders any, so
+    /// that a wrong destination leaves the quorum for another attempt.
+    private List<Host> identified(StepContext context, List<Host> wave) {
+        var reached = wave.stream().filter(one -> site.hasSsh(one.name()) && !site.isOwn(one)).toList();
         var hosts = site.hosts();
-        var batch = new Batch(context.part(0, 0.2), 2 * reached.size());
+        var batch = new Batch(context, reached.size());
         batch.run(reached, Host::name, one -> require(hosts.identify(target(one))));
         batch.require("shutdown.failed.off");
-        batch.run(reached, Host::name, one -> require(hosts.run(target(one), ORDER)));
-        batch.require("shutdown.failed.off");
-        awaitSilence(context.part(0.2, 1), reached);
-        return wave.stream().filter(one -> !reached.contains(one)).toList();
+        return reached;
+    }
+
+    private void switchOff(StepContext context, List<Host> wave) {
+        var hosts = site.hosts();
+        var batch = new Batch(context.part(0, 0.2), wave.size());
+        for (boolean bastions : List.of(false, true)) {
+            var group = wave.stream().filter(one -> site.isBastion(one) == bastions).toList();
+            batch.run(group, Host::name, one -> require(hosts.run(target(one), ORDER)));
+            batch.require("shutdown.failed.off");
+        }
+        awaitSilence(context.part(0.2, 1), wave, Deadline.in(LIMIT));
     }
 
     private static HostTarget target(Host host) {
@@ -137,12 +148,25 @@ record PowerOff(Site site) implements Task {
         }
     }
 
-    private void awaitSilence(StepContext context, List<Host> hosts) {
+    /// Begins again if a host responds after all, since one probe may have been lost.
+    private void awaitAfterglow(StepContext context, List<Host> hosts) {
+        var end = Deadline.in(LIMIT);
+        var on = List.<Host>of();
+        do {
+            awaitSilence(context, on, end);
+            if (!Retry.pause(AFTERGLOW)) {
+                throw new FailedException(Phrase.of("plan.stopped"));
+            }
+            on = responding(hosts);
+        } while (!on.isEmpty());
+    }
+
+    private void awaitSilence(StepContext context, List<Host> hosts, Deadline end) {
         var on = new ArrayList<>(hosts);
-        WAITING.until(() -> {
+        Retry.every(Duration.ofSeconds(1)).until(() -> {
             on.retainAll(responding(on));
             context.share().accept(1 - (double) on.size() / Math.max(1, hosts.size()));
-            return on.isEmpty();
+            return on.isEmpty() || end.passed();
         });
         if (!on.isEmpty()) {
             throw new FailedException(
@@ -176,18 +200,13 @@ record PowerOff(Site site) implements Task {
                 .toList();
     }
 
-    private static Remark instructions(List<Host> first, List<Host> last) {
+    private static Remark instructions(List<String> first, List<String> last) {
         var order =
                 first.isEmpty()
-                        ? Phrase.of("shutdown.byHand", ORDER, String.join(", ", names(last)))
-                        : Phrase.of(
-                                "shutdown.byHand.inOrder",
-                                ORDER,
-                                String.join(", ", names(first)),
-                                String.join(", ", names(last)));
-        var on = Lists.plus(names(first), names(last));
-        return new Remark(
-                Tone.CAUTION, Phrase.of("shutdown.stillOn", Lists.named(on), on.size()), order);
+                        ? Phrase.of("shutdown.byHand", ORDER, String.join(", ", last))
+                        : Phrase.of("shutdown.byHand.inOrder", ORDER, String.join(", ", first), String.join(", ", last));
+        var on = Lists.plus(first, last);
+        return new Remark(Tone.CAUTION, Phrase.of("shutdown.stillOn", Lists.named(on), on.size()), order);
     }
 
     private static List<String> names(List<Host> hosts) {

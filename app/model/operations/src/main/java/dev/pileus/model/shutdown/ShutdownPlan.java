@@ -1,5 +1,9 @@
 package dev.pileus.model.shutdown;
 
+import dev.pileus.model.cluster.state.ShutdownLimit;
+import dev.pileus.model.cluster.work.WorkRecords;
+import dev.pileus.model.settings.certificates.AcmeStatus;
+import java.time.Duration;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Instance;
 import dev.pileus.model.change.Affected;
@@ -40,6 +44,7 @@ record ShutdownPlan(
         boolean powersOff,
         boolean resumes)
         implements Checklist {
+    private static final Duration LONG_OUTAGE = Duration.ofDays(7);
 
     static ShutdownPlan of(ShutdownRequest request, PlanFacts facts) {
         var image = facts.image();
@@ -108,6 +113,19 @@ record ShutdownPlan(
                             Phrase.of("shutdown.silent", Lists.named(silent), silent.size()),
                             Phrase.of("shutdown.silent.detail")));
         }
+        var broken = Lists.titles(InstanceStops.broken(image.instances(), Lists.minus(image.memberNames(), silent)));
+        if (!broken.isEmpty()) {
+            cautions.add(Remark.caution("shutdown.broken", Lists.named(broken), broken.size()));
+        }
+        WorkRecords.shutdownIn(image)
+                .filter(earlier -> !earlier.holds())
+                .ifPresent(earlier -> cautions.add(new Remark(Tone.CAUTION, Phrase.of("shutdown.carriedOver"), earlier.remainder())));
+        if (image.capabilities().access().acmeMayCrashLeader()
+                && AcmeStatus.of(image).filter(acme -> acme.isDue(image.takenAt().plus(LONG_OUTAGE))).isPresent()) {
+            cautions.add(Remark.caution("shutdown.acme"));
+        }
+        var limits = image.instances().stream().filter(Instance::isUp).map(InstanceStops::limit);
+        cautions.addAll(ShutdownLimit.remarks(limits.filter(ShutdownLimit::forces).toList()));
         if (request.force()) {
             cautions.add(Remark.caution("shutdown.forces"));
         }
@@ -170,16 +188,13 @@ record ShutdownPlan(
                         progress,
                         step ->
                                 step.task() instanceof PowerOff last
-                                        ? own -> last.doubts(own).ifPresent(doubts::add)
+                                        ? own -> doubts.addAll(last.doubts(own))
                                         : step.task());
         if (doubts.isEmpty()) {
             return outcome;
         }
-        var prepared =
-                new Remark(
-                        Tone.OK, Phrase.of("shutdown.prepared"), Phrase.of("shutdown.afterwards"));
-        return new Outcome(
-                false, List.of(doubts.getFirst(), prepared), outcome.states(), Optional.empty());
+        doubts.add(new Remark(Tone.OK, Phrase.of("shutdown.prepared"), Phrase.of("shutdown.afterwards")));
+        return new Outcome(false, doubts, outcome.states(), Optional.empty());
     }
 
     /// Stays on the screen, since the user must act on it.
@@ -219,7 +234,7 @@ record ShutdownPlan(
             if (!ServerRules.of(server).evacuationModes().contains(EvacuationMode.STOP)) {
                 schedulers.suspend();
             }
-            var batch = new Batch(context, members.size());
+            var batch = MemberStates.batch(context, members.size());
             batch.run(
                     members,
                     ClusterMember::serverName,

@@ -1,5 +1,7 @@
 package dev.pileus.model.shutdown;
 
+import dev.pileus.client.route.SshHost;
+import dev.pileus.model.hosts.HostRoute;
 import dev.pileus.client.HostAddress;
 import dev.pileus.model.change.Need;
 import dev.pileus.model.change.Sources;
@@ -43,6 +45,16 @@ record Site(Sources sources, HostSettings settings, OwnHost own) {
     boolean isOwn(ShutdownRecord.Host host) {
         return settings.access().of(host.name()).way() == HostAccess.Way.THIS_COMPUTER
                 || HostAddress.tryParse(host.url()).filter(OwnHost::has).isPresent();
+    }
+
+    /// Returns whether the connection's route passes a host, as far as its name or address tells.
+    boolean isBastion(ShutdownRecord.Host host) {
+        var address = HostAddress.tryParse(host.url()).map(HostAddress::host).orElse(host.name());
+        return new HostRoute(sources.connection().route())
+                .jump()
+                .map(SshHost::host)
+                .filter(jump -> jump.equals(address) || (jump + ".").startsWith(host.name() + "."))
+                .isPresent();
     }
 
     boolean hasSsh(String member) {

@@ -1,5 +1,7 @@
 package dev.pileus.model.shutdown;
 
+import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.instances.mover.InstanceWork;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.StoragePool;
 import dev.pileus.base.Deadline;
@@ -163,7 +165,7 @@ record StartupPlan(List<Step> steps, int instances, List<Remark> verdicts, List<
             var pools = context.server().storagePools().list();
             var instances = states.instances();
             var end = Deadline.in(patience);
-            var batch = new Batch(context, members.size());
+            var batch = MemberStates.batch(context, members.size());
             batch.run(
                     members,
                     member -> member,
@@ -197,6 +199,10 @@ record StartupPlan(List<Step> steps, int instances, List<Remark> verdicts, List<
             var ledger = site.ledger(context);
             var left = ledger.read();
             if (left.members().isEmpty() && left.instances().isEmpty() && left.noout().isEmpty()) {
+                // These were paused, and stay stopped.
+                new MemberStates(context).instances().stream()
+                        .filter(one -> left.ephemeral().contains(Lists.title(one)))
+                        .forEach(one -> new InstanceWork(context).setEphemeral(InstanceKey.of(one), true));
                 ledger.delete();
             } else {
                 throw new FailedException(left.remainder(), Phrase.of("shutdown.left.advice"));

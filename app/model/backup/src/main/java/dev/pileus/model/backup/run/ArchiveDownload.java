@@ -146,13 +146,13 @@ record ArchiveDownload(
                 && error.contains("no space left");
     }
 
-    /// Returns whether the name has ceased to mean what was listed. Servers skip files that vanish
-    /// during an export, so a move or deletion leaves a well-formed archive that lacks data.
     private ExportRoute route(BackupCandidate one) {
         return routes.computeIfAbsent(
                 one.member(), member -> ExportRoute.to(member, api, survey.server()));
     }
 
+    /// Returns whether the name has ceased to mean what was listed. Servers skip files that vanish
+    /// during an export, so a move or deletion leaves a well-formed archive that lacks data.
     private boolean hasVanished(BackupCandidate one) {
         var source = one.source();
         var records = api.collections().at(source.member());

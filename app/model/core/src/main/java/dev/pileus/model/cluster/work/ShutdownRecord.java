@@ -41,15 +41,23 @@ public record ShutdownRecord(
 
     public enum Stage {
         STOPPING,
-        /// Only the voters may still run. The job cannot delete its own record after this.
+        /// Only the voters may still run. The job cannot delete its own record after this, which
+        /// counts as ended once `work` is overdue.
         OFF,
         /// A startup has begun, or has left something for a later one.
         STARTING
     }
 
-    public record Host(String name, String url, boolean voter) {
+    /// A member's host.
+    ///
+    /// @param off whether a shutdown has seen it go off
+    public record Host(String name, String url, boolean voter, boolean off) {
         public static Host of(ClusterMember member) {
-            return new Host(member.serverName(), member.url(), member.isVoter());
+            return new Host(member.serverName(), member.url(), member.isVoter(), false);
+        }
+
+        public Host switchedOff() {
+            return new Host(name, url, voter, true);
         }
     }
 
@@ -110,9 +118,9 @@ public record ShutdownRecord(
         return Phrase.of("shutdown.state." + stage, work.attribution());
     }
 
-    /// Names the members and instances that have not come back.
+    /// Names what has not come back.
     public Phrase remainder() {
-        var names = Stream.concat(members.stream(), instances.stream()).toList();
+        var names = Stream.of(members, instances, noout.isEmpty() ? List.<String>of() : List.of("Ceph noout")).flatMap(List::stream).toList();
         return Phrase.of("shutdown.left", Phrase.firstOf(names, NAMED, ", "), names.size());
     }
 

@@ -1,5 +1,6 @@
 package dev.pileus.model.cluster.work;
 
+import java.time.Instant;
 import dev.pileus.api.Profile;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.text.Remark;
@@ -40,9 +41,9 @@ public record WorkRecords(List<WorkRecord> all, Optional<ShutdownRecord> shutdow
     }
 
     /// Returns whether a job has switched the cluster off, and so could not delete its record.
-    public boolean hasSwitchedOff(WorkRecord job) {
+    public boolean hasSwitchedOff(WorkRecord job, Instant now) {
         return shutdown.filter(one -> one.stage() == ShutdownRecord.Stage.OFF)
-                .filter(one -> one.work().id().equals(job.id()))
+                .filter(one -> one.work().id().equals(job.id()) && one.work().isOverdue(now))
                 .isPresent();
     }
 
@@ -62,7 +63,7 @@ public record WorkRecords(List<WorkRecord> all, Optional<ShutdownRecord> shutdow
     public static List<WorkRecord> in(ClusterImage image) {
         return image.observations().get(WorkRecords.class).stream()
                 .flatMap(records ->
-                        records.all.stream().filter(work -> !records.hasSwitchedOff(work)))
+                        records.all.stream().filter(work -> !records.hasSwitchedOff(work, image.takenAt())))
                 .filter(work -> !work.isVoid(image.takenAt()))
                 .filter(work -> !work.isCompletedRemoval(image::memberNames))
                 .toList();

@@ -1,5 +1,6 @@
 package dev.pileus.model.repair.causes;
 
+import java.time.Duration;
 import dev.pileus.model.repair.evidence.ClusterEvidence;
 import dev.pileus.model.repair.evidence.MemberReading;
 import dev.pileus.model.text.Phrase;
@@ -8,6 +9,13 @@ import java.util.Optional;
 
 /// The cluster was shut down on purpose, and the member's host is off or is going off.
 final class ShutDownCause implements OutageCause {
+    private static final Duration GOING_OFF = Duration.ofMinutes(10);
+
+    /// Returns whether a host whose daemon has stopped may still be going off.
+    static boolean isRecent(ClusterEvidence cluster) {
+        return cluster.shutdown().filter(one -> !one.work().isOverdue(cluster.at().minus(GOING_OFF))).isPresent();
+    }
+
     @Override
     public String code() {
         return "SHUT_DOWN";

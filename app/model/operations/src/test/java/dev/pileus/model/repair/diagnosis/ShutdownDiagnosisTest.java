@@ -31,7 +31,7 @@ class ShutdownDiagnosisTest {
                         OutageScene.NOW,
                         OutageScene.NOW);
         var hosts =
-                Stream.of("m1", "m2", "m3").map(name -> new ShutdownRecord.Host(name, "", true));
+                Stream.of("m1", "m2", "m3").map(name -> new ShutdownRecord.Host(name, "", true, false));
         scene.shutdown =
                 Optional.of(
                         ShutdownRecord.of(job)
@@ -56,6 +56,14 @@ class ShutdownDiagnosisTest {
                         "2 of m1, m2, m3");
         assertThat(diagnosis.faulty()).isEmpty();
         assertThat(WayOut.of(diagnosis).stream().filter(WayOut::recommended)).isEmpty();
+    }
+
+    @Test
+    void aDaemonThatIsStoppedLongAfterwardsIsAFault() {
+        scene.shutdown = scene.shutdown.map(one -> one.by(one.work().postponed(OutageScene.NOW.minusSeconds(3600))));
+        scene.m1.stopped();
+
+        assertThat(scene.causes()).contains("m1 DAEMON_STOPPED");
     }
 
     @Test
