@@ -18,6 +18,7 @@ import dev.pileus.trust.Fingerprint;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -141,11 +142,13 @@ public final class CertificatesService {
                 LifecycleEvent.of("certificate-updated", Urls.of("certificates", fingerprint)));
     }
 
-    /// Refuses with 400 to change or delete a current member's trust store entry: without it the
-    /// other members would not trust that member, and it could not reconnect.
+    /// Refuses with 400 to change or delete a current member's only trust store entry: without it
+    /// the other members would not trust that member, and it could not reconnect. A member has two
+    /// while its certificate is renewed.
     private static void requireNotMemberEntry(Reader reader, Certificate entry) {
         if (type(entry.type()) == CertificateType.SERVER
-                && MembersReader.isMember(reader, entry.name())) {
+                && MembersReader.isMember(reader, entry.name())
+                && Collections.frequency(CertificatesRepository.memberNames(reader).values(), entry.name()) == 1) {
             throw new ApiException(
                     400,
                     "Cluster member %s needs this certificate: remove the member instead"

@@ -207,6 +207,24 @@ class CertificatesServiceTest {
         assertThat(certificates.list()).isEmpty();
     }
 
+    @Test
+    void aMemberWithTwoCertificatesCanLoseOne() {
+        var old = maker.create("m2");
+        var next = maker.create("m2");
+        certificates.add(request("m2", "server", pem(old)));
+        certificates.add(request("m2", "server", pem(next)));
+        database.write(
+                Batch.run("INSERT INTO nodes (id, name, address) VALUES (2, 'm2', '10.0.0.2')"));
+
+        certificates.delete(old.fingerprint().hex());
+
+        assertThat(trust.trust(old.certificate())).isEqualTo(new Trust.None());
+        assertRefused(
+                400,
+                "Cluster member m2 needs this certificate: remove the member instead",
+                () -> certificates.delete(next.fingerprint().hex()));
+    }
+
     private void update(ClientIdentity identity, CertificateUpdate update) {
         certificates.update(identity.fingerprint().hex(), found -> update);
     }
