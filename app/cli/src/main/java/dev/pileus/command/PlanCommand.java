@@ -47,6 +47,7 @@ import picocli.CommandLine.TypeConversionException;
             PlanCommand.Release.class,
             PlanCommand.Balance.class,
             PlanCertificateCommand.class,
+            PlanMemberCertificateCommand.class,
             PlanAcmeCommand.class
         })
 final class PlanCommand {
@@ -272,7 +273,7 @@ final class PlanCommand {
 
     /// Returns the member name, or fails if it is unknown: the planner would treat a mistyped name
     /// as a member that has left.
-    private static String known(String member, ClusterImage image) {
+    static String known(String member, ClusterImage image) {
         if (image.members().isEmpty()) {
             throw new CommandFailure(Phrase.of("command.plan.standalone"));
         }

@@ -115,6 +115,12 @@ public final class CertificateCalls {
         addSelf(Map.of("type", "server", "name", name, "password", secret, "address", address));
     }
 
+    /// Trusts a further certificate of a member. Refused with 409 when it is trusted already.
+    public void addMember(String name, X509Certificate certificate) {
+        var content = Map.of("type", "server", "name", name, "certificate", base64(certificate));
+        calls.change(certificates("POST").body(content));
+    }
+
     /// Issues a token with which another client becomes trusted.
     ///
     /// @param name what the client will be called

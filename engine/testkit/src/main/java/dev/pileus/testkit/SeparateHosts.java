@@ -54,6 +54,12 @@ public final class SeparateHosts implements AutoCloseable {
         return start(daemon, BareHost.Init.SYSTEMD, daemon::awaitReadiness);
     }
 
+    /// Forms such a cluster, and prepares each host before its daemon's first start.
+    public static SeparateHosts withSystemd(BareDaemon daemon, Consumer<BareHost> prepare)
+            throws IOException {
+        return start(daemon, BareHost.Init.SYSTEMD, prepare.andThen(daemon::awaitReadiness));
+    }
+
     /// Forms such a cluster of an older version; see [BareDaemon#update].
     public static SeparateHosts beforeUpdate(BareDaemon daemon) throws IOException {
         return start(daemon, BareHost.Init.SYSTEMD, daemon::useOlderVersion);

@@ -45,6 +45,9 @@ public final class ClusterStatus {
     /// Id of the action that replaces the cluster certificate.
     public static final String REPLACE_CERTIFICATE = "cluster.certificate";
 
+    /// The ID of the action that renews a member's own certificate.
+    public static final String RENEW_CERTIFICATE = "member.certificate";
+
     /// Id of the action that compares and accepts a certificate that was replaced from elsewhere.
     public static final String ACCEPT_CERTIFICATE = "connect.accept";
 

@@ -142,6 +142,8 @@ final class HealthView {
         switch (finding.remedy().step()) {
             case Remedy.Step.DiagnoseMember(var member) ->
                     shell.actions().run(ClusterStatus.DIAGNOSE_MEMBER, member);
+            case Remedy.Step.RenewCertificate(var member) ->
+                    shell.actions().run(ClusterStatus.RENEW_CERTIFICATE, member);
             case Remedy.Step.Diagnose() -> shell.actions().run(ClusterStatus.DIAGNOSE);
             case Remedy.Step.Balance() -> shell.actions().run("cluster.balance");
             case Remedy.Step.Propose(var request) -> commands.propose(request);

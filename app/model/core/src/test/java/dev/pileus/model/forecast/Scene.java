@@ -168,6 +168,11 @@ public final class Scene {
         return this;
     }
 
+    public Scene certificate(Certificate entry) {
+        certificates.add(entry);
+        return this;
+    }
+
     public Scene evacuating(String location, String progress) {
         return operation(
                 location, "Evacuating cluster member", Map.of("evacuation_progress", progress));

@@ -27,6 +27,9 @@ public record Remedy(Phrase advice, Phrase label, Step step) {
         /// Finds out why a member does not answer.
         record DiagnoseMember(Entity.Member member) implements Step {}
 
+        /// Opens the plan that renews a member's own certificate.
+        record RenewCertificate(Entity.Member member) implements Step {}
+
         /// Proposes moves that spread the instances.
         record Balance() implements Step {}
     }

@@ -28,6 +28,7 @@ import dev.pileus.model.members.MemberRequest;
 import dev.pileus.model.members.ReleaseWorkRequest;
 import dev.pileus.model.members.tokens.RevokeTokenRequest;
 import dev.pileus.model.repair.certificates.ClusterCertificateRequest;
+import dev.pileus.model.repair.certificates.MemberCertificateRequest;
 import dev.pileus.model.resources.edits.ConfigChange;
 import dev.pileus.model.resources.edits.ResourceRequest;
 import dev.pileus.model.settings.SettingsRequest;
@@ -74,6 +75,7 @@ public final class RequestKinds {
                     VolumeTransferRequest.class,
                     BalanceRequest.class,
                     ClusterCertificateRequest.class,
+                    MemberCertificateRequest.class,
                     AcmeRequest.class,
                     FormationRequest.class,
                     MembershipRequest.class);

@@ -54,7 +54,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The cluster for which a release saved its plan files, and the program that saves them.
-final class ReleasedPlans {
+public final class ReleasedPlans {
     static final Path INPUTS = Path.of("src/test/resources/released");
 
     /// The folder of the files of [RequestSamples] while a release saves their plans.
@@ -129,7 +129,7 @@ final class ReleasedPlans {
                 : facts;
     }
 
-    static Connector connector() throws IOException {
+    public static Connector connector() throws IOException {
         var empty = Path.of("target/no-connections");
         var own =
                 new OwnIdentity(
@@ -144,7 +144,7 @@ final class ReleasedPlans {
     }
 
     /// Opens a connection to a socket that does not exist.
-    static ClusterConnection unanswered(Path folder) throws IOException {
+    public static ClusterConnection unanswered(Path folder) throws IOException {
         return ((Opening.Opened)
                         connector().openUnanswered(lab("unix://" + folder.resolve("none"))))
                 .cluster();

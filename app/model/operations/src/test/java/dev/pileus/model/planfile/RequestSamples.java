@@ -21,6 +21,7 @@ import dev.pileus.model.join.JoinScene;
 import dev.pileus.model.join.MembershipRequest;
 import dev.pileus.model.members.ReleaseWorkRequest;
 import dev.pileus.model.repair.certificates.ClusterCertificateRequest;
+import dev.pileus.model.repair.certificates.RenewalScene;
 import dev.pileus.model.settings.certificates.AcmeChange;
 import dev.pileus.model.settings.certificates.AcmeRequest;
 import dev.pileus.model.settings.certificates.CertificateChange;
@@ -72,6 +73,7 @@ final class RequestSamples {
             OUTAGE acme certificate config-of-profile
             CHANGE copy-to-pool
             INTERRUPTION copy-to-project instance-change-power-restart
+            INTERRUPTION member-certificate
             INTERRUPTION balance instance-move join member-evacuate member-restore transfer
             NONE access-issue-token access-restrict-client access-revoke-trust-token apart
             NONE archive-export archive-import-instance archive-import-volume backup backup-proof
@@ -117,6 +119,7 @@ final class RequestSamples {
         var all = new ArrayList<>(released(folder));
 
         all.add(certificateFiles(folder));
+        all.add(memberCertificate(folder));
         all.add(acme());
         all.addAll(joins(folder));
         all.add(balance());
@@ -261,6 +264,12 @@ final class RequestSamples {
         var client = new CertificateChange.Client(SamplePlans.CLOCK, _ -> {}, _ -> {});
         var facts = request.facts(PlanFacts.of(image, ""), next, client, (_, _) -> {});
         return new Sample("certificate", request, facts, Set.of("m1", "m2", "m3"), true);
+    }
+
+    private static Sample memberCertificate(Path folder) throws IOException {
+        var facts = new RenewalScene(folder).facts();
+        var members = Set.of("m1", "m2", "m3");
+        return new Sample("member-certificate", RenewalScene.REQUEST, facts, members, true);
     }
 
     private static Sample acme() {

@@ -1,5 +1,8 @@
 package dev.pileus.model.health.checks;
 
+import dev.pileus.api.Certificate;
+import dev.pileus.base.ShellWords;
+import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.cluster.state.MemberCertificates;
 import dev.pileus.model.health.Finding;
@@ -46,10 +49,17 @@ final class CertExpiryCheck implements HealthCheck {
                                     MemberCertificates.subject(entry),
                                     Phrase.of("health.expiry.of", entry.name()),
                                     ofMember ? Severity.ERROR : Severity.WARNING,
-                                    Remedy.open(
-                                            Phrase.of("health.expiry.renew"),
-                                            Remedy.Page.CERTIFICATES)));
+                                    renewal(run, entry)));
         }
+    }
+
+    private static Remedy renewal(CheckRun run, Certificate entry) {
+        return MemberCertificates.isOfServer(entry) && run.image().member(entry.name()).isPresent()
+                ? new Remedy(
+                        Phrase.of("health.expiry.member", ShellWords.quotedIfNeeded(entry.name())),
+                        Phrase.of("certificate.member.do"),
+                        new Remedy.Step.RenewCertificate(new Entity.Member(entry.name())))
+                : Remedy.open(Phrase.of("health.expiry.renew"), Remedy.Page.CERTIFICATES);
     }
 
     /// Reports a certificate that ACME renews only if that fails, or its end is near all the same.

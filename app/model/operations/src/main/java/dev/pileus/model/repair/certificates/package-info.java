@@ -1,5 +1,6 @@
-/// Holds the request that replaces the cluster certificate, for the window and for plan files.
-/// [ClusterCertificateRequest] is its only class.
+/// Holds the requests that replace certificates, for the window and for plan files.
+/// [ClusterCertificateRequest] replaces the one that all members present, and
+/// [MemberCertificateRequest] the one with which a member logs in to the others.
 @NullMarked
 package dev.pileus.model.repair.certificates;
 

@@ -1,12 +1,15 @@
 package dev.pileus.model.repair.diagnosis;
 
 import dev.pileus.model.change.Sources;
+import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.history.HistoryFolder;
 import dev.pileus.model.hosts.HostSettings;
 import dev.pileus.model.hosts.Hosts;
 import dev.pileus.model.hosts.SavedHosts;
+import dev.pileus.model.repair.evidence.ClusterEvidence;
 import dev.pileus.model.repair.evidence.ConnectionEvidence;
 import dev.pileus.model.repair.evidence.EvidenceRun;
+import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -47,5 +50,17 @@ public record DiagnosisService(Sources sources, Hosts hosts) {
                                 TIMEOUT,
                                 partial -> progress.accept(ClusterDiagnosis.of(partial, false)));
         return ClusterDiagnosis.of(evidence, true);
+    }
+
+    /// Asks all members and one member's host, for a plan.
+    ///
+    /// @throws FailedException after an interrupt, with the interrupt flag set
+    public ClusterEvidence evidence(String member) {
+        try {
+            return diagnose(member::equals, _ -> {}).evidence();
+        } catch (InterruptedException cancelled) {
+            Thread.currentThread().interrupt();
+            throw new FailedException(Phrase.of("plan.result.interrupted"));
+        }
     }
 }

@@ -72,6 +72,10 @@ public final class ClusterEvidence {
         return members;
     }
 
+    public Optional<MemberReading> member(String name) {
+        return members.stream().filter(member -> member.name().equals(name)).findFirst();
+    }
+
     public Instant at() {
         return at;
     }

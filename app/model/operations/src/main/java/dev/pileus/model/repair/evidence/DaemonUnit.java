@@ -80,4 +80,26 @@ public record DaemonUnit(
     public String restartCommand() {
         return "systemctl %s --no-block %s".formatted(isSnap() ? "reload" : "restart", name);
     }
+
+    /// Returns the command that restarts a daemon that may hang.
+    public String forcedRestartCommand() {
+        return forced(restartCommand());
+    }
+
+    /// Returns the command that stops a daemon that may hang. Only the snap stops its instances.
+    public String forcedStopCommand() {
+        var stop = "systemctl stop --no-block " + name;
+        return isSnap() ? stop : forced(stop);
+    }
+
+    /// Ends a daemon that outlasts a command by 15 s; Incus ignores SIGTERM while it waits for a
+    /// quorum.
+    private String forced(String command) {
+        return """
+        old=$(systemctl show -p MainPID %1$s) && %2$s || exit
+        for second in $(seq 15); do [ "$(systemctl show -p MainPID %1$s)" = "$old" ] || exit 0; sleep 1; done
+        systemctl kill --kill-who=main --signal=KILL %1$s || true\
+        """
+                .formatted(name, command);
+    }
 }

@@ -151,7 +151,17 @@ public final class HostState implements HostReading {
     /// Returns whether the admin tool could change the local database by opening it: it runs a
     /// waiting patch, and may be newer than the last daemon.
     boolean mayMigrate() {
-        return pid().isEmpty() || values.containsKey("pending");
+        return pid().isEmpty() || awaitsRestart();
+    }
+
+    /// Returns whether the daemon's next start runs a newer program, or patches the local database.
+    public boolean awaitsRestart() {
+        return values.containsKey("pending");
+    }
+
+    /// Returns whether the host keeps both pairs of a renewal of its `server.crt`.
+    public boolean hasUnfinishedRenewal() {
+        return values.containsKey("renewal");
     }
 
     /// Returns the IP addresses of the host's interfaces.

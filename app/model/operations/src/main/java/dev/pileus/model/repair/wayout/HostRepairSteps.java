@@ -31,8 +31,9 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.Predicate;
 
-/// The steps that the ways out share. Each plan begins and ends with a new diagnosis.
-record HostRepairSteps(WayOut way, DiagnosisService service, ClusterDiagnosis diagnosis) {
+/// The steps that the ways out share. Each plan begins and ends with a new diagnosis. The static
+/// methods serve every plan that restarts a daemon.
+public record HostRepairSteps(WayOut way, DiagnosisService service, ClusterDiagnosis diagnosis) {
     private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(10);
 
     /// Limits the wait for the members to come back. One that waits for an update looks once a
@@ -62,7 +63,7 @@ record HostRepairSteps(WayOut way, DiagnosisService service, ClusterDiagnosis di
     }
 
     /// Returns why the daemon of a member cannot be started or restarted.
-    static Optional<Remark> obstacle(MemberReading member) {
+    public static Optional<Remark> obstacle(MemberReading member) {
         if (member.host() instanceof HostReading.Unread unread) {
             return Optional.of(
                     new Remark(
@@ -92,7 +93,7 @@ record HostRepairSteps(WayOut way, DiagnosisService service, ClusterDiagnosis di
                                 new Phrase.Bytes(needed)));
     }
 
-    static Effect restarts(MemberReading member) {
+    public static Effect restarts(MemberReading member) {
         boolean snap =
                 member.state().flatMap(HostState::unit).filter(DaemonUnit::isSnap).isPresent();
         return Effect.of(
@@ -130,6 +131,13 @@ record HostRepairSteps(WayOut way, DiagnosisService service, ClusterDiagnosis di
     }
 
     String run(MemberReading member, String command, String input) {
+        return run(service, member, command, input);
+    }
+
+    /// Runs a command on a member's host, and returns its output.
+    ///
+    /// @throws FailedException unless it succeeds
+    public static String run(DiagnosisService service, MemberReading member, String command, String input) {
         var host = new HostTarget(member.name(), member.member().url());
         try {
             return switch (service.hosts().run(host, command, input, COMMAND_TIMEOUT)) {
@@ -143,21 +151,10 @@ record HostRepairSteps(WayOut way, DiagnosisService service, ClusterDiagnosis di
 
     /// Returns the command that restarts a daemon. One that serves is never killed, since it may be
     /// finishing operations.
-    static String restart(MemberReading member) {
+    public static String restart(MemberReading member) {
         var unit = member.state().flatMap(HostState::unit).orElseThrow();
         boolean patient = member.version().isPresent() || unit.isSnap();
-        return patient ? unit.restartCommand() : forcedRestart(unit);
-    }
-
-    /// Ends a daemon that outlasts its restart by 15 s; Incus ignores SIGTERM while it waits for a
-    /// quorum.
-    private static String forcedRestart(DaemonUnit unit) {
-        return """
-        old=$(systemctl show -p MainPID %1$s) && %2$s || exit
-        for second in $(seq 15); do [ "$(systemctl show -p MainPID %1$s)" = "$old" ] || exit 0; sleep 1; done
-        systemctl kill --kill-who=main --signal=KILL %1$s || true\
-        """
-                .formatted(unit.name(), unit.restartCommand());
+        return patient ? unit.restartCommand() : unit.forcedRestartCommand();
     }
 
     /// Returns how the cluster differs now, if the reason for the plan has gone.

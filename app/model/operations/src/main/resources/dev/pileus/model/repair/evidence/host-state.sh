@@ -47,6 +47,7 @@ timeout 3 du -sk database | cut -f1 | say size
 [ ! -e database/patch.global.sql ] || echo "=$(head -c 4000 database/patch.global.sql)" | say patch
 [ ! -e database/patch.local.sql ] || echo patch | say pending
 [ ! -e database/global/identity ] || echo yes | say identity
+[ ! -d pileus-renewal ] || echo yes | say renewal
 ip -o address 2>/dev/null | awk '{ sub("/.*", "", $4); print $4 }' | head -n 2000 | say address
 timeout 3 ss -Hltnp "sport = :${address##*:}" 2>/dev/null | awk '{ print $4, $6 }' | head -n 20 | say listener
 for name in server cluster; do
