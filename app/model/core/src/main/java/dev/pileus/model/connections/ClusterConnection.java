@@ -67,7 +67,7 @@ public final class ClusterConnection implements AutoCloseable {
         this.identity = identity;
         this.cephServices = cephServices(connection, identity, client.route());
         this.mark = connection.mark();
-        this.lookup = new IdentityLookup(this, connector.registry());
+        this.lookup = new IdentityLookup(this, connector.registry(), connector.time());
         client.protect(mark.readOnly());
     }
 

@@ -86,6 +86,10 @@ public final class Connector {
         return new ClusterRegistry(configuration);
     }
 
+    InstantSource time() {
+        return time;
+    }
+
     /// Returns a connector that takes this route instead of the saved ones.
     public Connector via(Route route) {
         return new Connector(this, route);
