@@ -1,5 +1,7 @@
 package dev.pileus.model.settings;
 
+import dev.pileus.model.change.Task;
+import java.util.List;
 import java.util.Map;
 
 /// The change of one server key. An empty value means that the key is unset. Never prints a secret.
@@ -16,6 +18,11 @@ public record SettingChange(String member, String key, String before, String aft
     /// Returns whether the key has neither its old nor its wanted value in a configuration.
     public boolean conflictsWith(Map<String, String> config) {
         return !isMadeIn(config) && !ServerKeys.same(key, before, config.getOrDefault(key, ""));
+    }
+
+    /// Returns the task that writes this key alone, for a plan that has no image of the cluster.
+    public Task write() {
+        return new SettingsWrite(member, List.of(this));
     }
 
     boolean changesNothing() {

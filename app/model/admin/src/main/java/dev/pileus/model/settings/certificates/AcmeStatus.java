@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /// The automatic renewal of the cluster certificate, on a server that has it switched on. The
@@ -24,7 +25,7 @@ public record AcmeStatus(List<String> domains, Optional<Instant> renewal) {
     public static final String DOMAIN = "acme.domain";
     public static final String EMAIL = "acme.email";
     public static final String DIRECTORY = "acme.ca_url";
-    static final String AGREEMENT = "acme.agree_tos";
+    public static final String AGREEMENT = "acme.agree_tos";
 
     /// The time after which a due renewal has missed two daily checks.
     private static final Duration GRACE = Duration.ofDays(2);
@@ -36,12 +37,18 @@ public record AcmeStatus(List<String> domains, Optional<Instant> renewal) {
     /// Returns the status; empty if ACME is off, or the client may not read the server's keys.
     public static Optional<AcmeStatus> of(ClusterImage image) {
         var domains = domains(ServerKeys.valueIn(image, DOMAIN));
-        var agreement = ServerKeys.valueIn(image, AGREEMENT).toLowerCase(Locale.ROOT);
-        return domains.isEmpty()
-                        || ServerKeys.valueIn(image, EMAIL).isEmpty()
-                        || !agreement.matches("true|1|yes|on")
-                ? Optional.empty()
-                : Optional.of(new AcmeStatus(domains, renewal(image, domains)));
+        return isOn(image.server().config())
+                ? Optional.of(new AcmeStatus(domains, renewal(image, domains)))
+                : Optional.empty();
+    }
+
+    /// Returns whether a server's keys switch ACME on.
+    public static boolean isOn(Map<String, String> config) {
+        return !domains(config.getOrDefault(DOMAIN, "")).isEmpty()
+                && !config.getOrDefault(EMAIL, "").isEmpty()
+                && config.getOrDefault(AGREEMENT, "")
+                        .toLowerCase(Locale.ROOT)
+                        .matches("true|1|yes|on");
     }
 
     /// Splits a value of `acme.domain`.
@@ -68,6 +75,11 @@ public record AcmeStatus(List<String> domains, Optional<Instant> renewal) {
         } catch (CertificateException unreadable) {
             return Optional.empty();
         }
+    }
+
+    /// Returns whether a check at that time would obtain a certificate.
+    public boolean isDue(Instant at) {
+        return renewal.filter(at::isBefore).isEmpty();
     }
 
     /// Returns whether the certificate is for the domains, and its renewal is not overdue.

@@ -1,5 +1,6 @@
 package dev.pileus.model.repair.wayout;
 
+import dev.pileus.api.Product;
 import dev.pileus.base.ShellWords;
 import dev.pileus.client.Endpoint;
 import dev.pileus.model.change.Affected;
@@ -21,6 +22,7 @@ import dev.pileus.model.repair.evidence.HostState;
 import dev.pileus.model.repair.evidence.MemberReading;
 import dev.pileus.model.repair.evidence.Roster;
 import dev.pileus.model.rolling.state.MemberRun.Step;
+import dev.pileus.model.settings.certificates.AcmeStatus;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
@@ -181,12 +183,24 @@ record CertificateRepairPlan(HostRepairSteps shared, Optional<ClientIdentity> fr
                         .filter(member -> member.has(OutageCauses.HOST_UNREACHABLE))
                         .map(MemberDiagnosis::reading)
                         .toList();
-        return fresh.isEmpty() || missed.isEmpty()
-                ? List.of()
-                : List.of(
-                        Remark.caution(
-                                "diagnosis.certificate.missed",
-                                EvidenceTexts.names(missed.stream())));
+        var cautions = new ArrayList<Remark>();
+        if (fresh.isPresent() && !missed.isEmpty()) {
+            cautions.add(
+                    Remark.caution(
+                            "diagnosis.certificate.missed", EvidenceTexts.names(missed.stream())));
+        }
+        if (acmeMayOverwrite()) {
+            cautions.add(new Remark(Tone.CAUTION, text("acme"), text("acme.detail")));
+        }
+        return cautions;
+    }
+
+    /// Our engine has no ACME, and a copied certificate is the one that the cluster has chosen.
+    private boolean acmeMayOverwrite() {
+        return fresh.isPresent()
+                && shared.members().stream()
+                        .flatMap(member -> member.state().stream())
+                        .anyMatch(state -> state.product() != Product.PILEUS);
     }
 
     @Override
@@ -226,6 +240,9 @@ record CertificateRepairPlan(HostRepairSteps shared, Optional<ClientIdentity> fr
                             new Pin(shared.service(), certificate())));
         }
         steps.add(finish(running()));
+        if (acmeMayOverwrite()) {
+            steps.add(HostRepairSteps.step(AcmeStatus.AGREEMENT, "acmeOff", new AcmeSwitchOff()));
+        }
         return steps;
     }
 
