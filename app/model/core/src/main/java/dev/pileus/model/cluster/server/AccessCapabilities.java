@@ -30,14 +30,24 @@ public final class AccessCapabilities {
     }
 
     /// Returns from when ACME renews a certificate: 30 days before its end, and since Incus 7.0.2
-    /// after 80 % of its lifetime. No extension announces that; this one is the newest of that
-    /// release.
+    /// after 80 % of its lifetime.
     public Instant acmeRenewal(Instant validFrom, Instant validUntil) {
-        if (server.product() == Product.INCUS && server.has("network_allocations_project")) {
+        if (isIncus702OrLater()) {
             return validUntil.minus(Duration.between(validFrom, validUntil).dividedBy(5));
         }
         var monthBefore = validUntil.minus(Duration.ofDays(30));
         return monthBefore.isAfter(validFrom) ? monthBefore : validFrom;
+    }
+
+    /// Returns whether the leader's daemon may crash if ACME obtains a certificate while a member
+    /// is offline, as that of Incus 7.0.2 does.
+    public boolean acmeMayCrashLeader() {
+        return isIncus702OrLater();
+    }
+
+    /// No extension announces the changes to ACME; this one is the newest of that release.
+    private boolean isIncus702OrLater() {
+        return server.product() == Product.INCUS && server.has("network_allocations_project");
     }
 
     /// Returns whether a scriptlet can decide what each client sees.

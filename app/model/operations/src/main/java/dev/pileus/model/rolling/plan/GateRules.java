@@ -9,7 +9,9 @@ import dev.pileus.model.rolling.state.Gate;
 import dev.pileus.model.rolling.state.MemberRun;
 import dev.pileus.model.rolling.state.Names;
 import dev.pileus.model.rolling.state.RunBaseline;
+import dev.pileus.model.settings.certificates.AcmeStatus;
 import dev.pileus.model.text.Phrase;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -23,6 +25,9 @@ import java.util.function.Predicate;
 /// Evaluates the preconditions of each step of a rolling maintenance. No rule is evaluated on an
 /// incompletely read cluster state.
 public final class GateRules {
+    /// How long a member is assumed to stay away at most.
+    private static final Duration LONG_TURN = Duration.ofHours(2);
+
     private final Gates gates;
     private final RunSurvey survey;
     private final RunBaseline baseline;
@@ -83,6 +88,7 @@ public final class GateRules {
             noOtherWork();
             quorum(turn);
             othersBack(turn);
+            noAcmeRenewal();
             var leaving =
                     turn.stream()
                             .filter(name -> survey.status(name) != MemberStatus.EVACUATED)
@@ -147,6 +153,21 @@ public final class GateRules {
         for (var work : WorkRecords.in(survey.image())) {
             var text = work.refusal(survey.image().takenAt()).sentences();
             gates.add(Gate.open(Gate.Kind.CLUSTER, text));
+        }
+    }
+
+    /// Asks before a member goes down while ACME may obtain a certificate. Waiting would not help,
+    /// since the leader checks only daily.
+    private void noAcmeRenewal() {
+        var image = survey.image();
+        if (gates.request().job().evacuates()
+                && image.members().size() > 1
+                && image.capabilities().access().acmeMayCrashLeader()
+                && !baseline.accepts(RunBaseline.ACME_RENEWAL)
+                && AcmeStatus.of(image)
+                        .filter(acme -> acme.isDue(image.takenAt().plus(LONG_TURN)))
+                        .isPresent()) {
+            gates.ask(Phrase.of("rollingrun.gate.acme"), Set.of(RunBaseline.ACME_RENEWAL));
         }
     }
 

@@ -14,6 +14,7 @@ public record RunBaseline(int voters, Set<String> accepted) {
     public static final RunBaseline NONE = new RunBaseline(0, Set.of());
 
     public static final String PRODUCTION = "production";
+    public static final String ACME_RENEWAL = "acme renewal";
 
     public RunBaseline {
         accepted = Set.copyOf(accepted);
