@@ -76,8 +76,8 @@ class ExpiredMemberCertificateIT {
             var body = Json.mapper().writeValueAsString(entry);
             drill.c.incus("query", "-X", "POST", "/1.0/certificates", "-d", body).output();
             install(brief, host, daemon);
-            RenewalDrill.eventually(() ->
-                    assertThat(brief.certificate().getNotAfter()).isInThePast());
+            RenewalDrill.eventually(
+                    () -> assertThat(brief.certificate().getNotAfter()).isInThePast());
             drill.c.incus("query", "-X", "DELETE", "/1.0/certificates/" + first).output();
             host.run("systemctl", "kill", "--kill-who=main", "--signal=KILL", daemon.unit());
 

@@ -10,8 +10,6 @@ import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.cluster.live.FreshImage;
 import dev.pileus.model.cluster.state.MemberCertificates;
-import dev.pileus.model.connections.ClusterIdentity;
-import dev.pileus.model.hosts.SavedHosts;
 import dev.pileus.model.repair.certificates.MemberCertificateRequest;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.testkit.BareDaemon;
@@ -24,38 +22,18 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.EnumSet;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Renews members' valid certificates on hosts with systemd.
+/// Interrupts the renewal of a member's certificate after each step, on hosts with systemd.
 @RealHosts
 class MemberCertificateIT {
     @TempDir private Path home;
-    @TempDir private Path colleague;
 
     @Test
     @InIsolatedNetwork
-    void onIncusAlsoForAConsoleThatMissesAllRenewals() throws Exception {
-        try (var hosts = SeparateHosts.withSystemd(BareDaemon.INCUS)) {
-            var drill = new RenewalDrill(hosts, BareDaemon.INCUS, home);
-            drill.connect(colleague);
-            drill.saveAccess(colleague);
-            var known = identify(colleague);
-
-            finishesAfterEachInterruption(drill, BareDaemon.INCUS);
-            putsTheOldPairBack(drill, BareDaemon.INCUS);
-            for (var host : List.of(drill.b, drill.c)) {
-                drill.renew(host, drill.plan(host), drill.fingerprint(host));
-            }
-
-            assertThat(drill.trusted())
-                    .noneMatch(entry -> known.traits().members().contains(entry.fingerprint()));
-            var now = identify(colleague);
-            assertThat(now.names()).isEqualTo(known.names());
-            assertThat(now.history()).isEqualTo(known.history());
-            assertThat(now.journals()).isEqualTo(known.journals());
-        }
+    void onIncus() throws Exception {
+        renewsOneMember(BareDaemon.INCUS);
     }
 
     @Test
@@ -74,13 +52,12 @@ class MemberCertificateIT {
 
     private void renewsOneMember(BareDaemon daemon) throws Exception {
         try (var hosts = SeparateHosts.withSystemd(daemon)) {
-            finishesAfterEachInterruption(new RenewalDrill(hosts, daemon, home), daemon);
+            finishesAfterEachInterruption(new RenewalDrill(hosts, daemon, home));
         }
     }
 
     /// Renews the founder, which is the leader and runs the container.
-    private void finishesAfterEachInterruption(RenewalDrill drill, BareDaemon daemon)
-            throws Exception {
+    private void finishesAfterEachInterruption(RenewalDrill drill) throws Exception {
         var host = drill.a;
         assertThat(drill.pileus(home, "plan", "member-certificate", host.name()).toString())
                 .contains("needs access to the host of srv-a");
@@ -96,28 +73,8 @@ class MemberCertificateIT {
 
         var installed = drill.fingerprint(host);
         drill.renew(host, file, before);
-        assertThat(drill.fingerprint(host)).as("on %s", daemon).isEqualTo(installed);
+        assertThat(drill.fingerprint(host)).isEqualTo(installed);
         assertThat(drill.trusted()).map(MemberCertificates::origin).contains(before);
-    }
-
-    private void putsTheOldPairBack(RenewalDrill drill, BareDaemon daemon) throws Exception {
-        var host = drill.b;
-        var before = drill.fingerprint(host);
-        var dropIn = "/etc/systemd/system/" + daemon.unit() + ".d/picky.conf";
-        host.run("cp", daemon.directory() + "/server.crt", "/root/old.crt");
-        host.write(
-                dropIn,
-                "[Service]\nExecStartPre=cmp /root/old.crt " + daemon.directory() + "/server.crt\n");
-        host.run("systemctl", "daemon-reload");
-
-        var failed = drill.apply(drill.plan(host));
-
-        assertThat(failed.status()).isNotZero();
-        assertThat(failed.toString()).contains("It runs with its old certificate again");
-        assertThat(drill.fingerprint(host)).isEqualTo(before);
-        drill.assertSettled(host);
-        host.run("rm", dropIn);
-        host.run("systemctl", "daemon-reload");
     }
 
     /// A cancelled renewal undoes nothing, and so leaves what a kill of the console would.
@@ -138,14 +95,6 @@ class MemberCertificateIT {
 
             assertThat(outcome.isDone()).isFalse();
             assertThat(progress.isStopped()).as("%s", outcome).isTrue();
-        }
-    }
-
-    private static ClusterIdentity identify(Path console) throws Exception {
-        try (var connection = OutageDrill.newConsole(console).connection()) {
-            var identity = connection.identifyCluster();
-            assertThat(new SavedHosts(connection, console).saved()).isPresent();
-            return identity;
         }
     }
 

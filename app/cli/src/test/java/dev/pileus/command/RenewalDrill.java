@@ -49,8 +49,8 @@ final class RenewalDrill {
     void connect(Path console) {
         var name = daemon == BareDaemon.LXD ? "--name=drill" : "drill";
         var token = c.incus("config", "trust", "add", name).output().lines().toList().getLast();
-        assertThat(pileus(console, "plan", "evacuate", b.name(), "--token=" + token).err())
-                .doesNotContain("token");
+        var planned = pileus(console, "plan", "evacuate", b.name(), "--token=" + token);
+        assertThat(planned.out()).as("%s", planned).contains(b.name());
     }
 
     void saveAccess(Path console) {
@@ -75,9 +75,7 @@ final class RenewalDrill {
     }
 
     InProcessCommand.Result apply(String file) {
-        var result = pileus(home, "apply", file, "--yes", "--acknowledge");
-        System.out.println(result);
-        return result;
+        return pileus(home, "apply", file, "--yes");
     }
 
     /// Applies a plan, and asserts that the host has a new certificate and nothing else.

@@ -2,6 +2,7 @@ package dev.pileus.desktop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.testkit.DefaultRun;
 import dev.pileus.testkit.IncusCluster;
@@ -44,6 +45,19 @@ class CertificateIT {
     @DefaultRun
     void isReplacedUnderTheConsoleOnPileus(PileusCluster pileus) throws Exception {
         isReplacedUnderTheConsole(pileus);
+    }
+
+    @Test
+    @RealPileus
+    void aMembersMenuPlansTheRenewalOfItsOwn(PileusCluster cluster) throws Exception {
+        try (var window = new LiveConsole(directory.resolve("console"))) {
+            window.connect(cluster.issueTrustToken("renewal"), "prod");
+
+            window.act("member.certificate", new Entity.Member("m2"));
+
+            window.awaitSaid("The renewal needs access to the host of m2.");
+            window.photograph("certificate-member");
+        }
     }
 
     private void isReplacedUnderTheConsole(RealCluster cluster) throws Exception {

@@ -148,7 +148,9 @@ public final class CertificatesService {
     private static void requireNotMemberEntry(Reader reader, Certificate entry) {
         if (type(entry.type()) == CertificateType.SERVER
                 && MembersReader.isMember(reader, entry.name())
-                && Collections.frequency(CertificatesRepository.memberNames(reader).values(), entry.name()) == 1) {
+                && Collections.frequency(
+                                CertificatesRepository.memberNames(reader).values(), entry.name())
+                        == 1) {
             throw new ApiException(
                     400,
                     "Cluster member %s needs this certificate: remove the member instead"

@@ -35,7 +35,11 @@ public final class CertificateActions {
                                 entity ->
                                         entity instanceof Entity.Member(var name)
                                                 && context.image().member(name).isPresent(),
-                                member -> context.plans().propose(new MemberCertificateRequest(member.name())))
+                                member ->
+                                        context.plans()
+                                                .propose(
+                                                        new MemberCertificateRequest(
+                                                                member.name())))
                         .needs(Right.ADMINISTER, _ -> new Entity.Console()));
     }
 

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 /// What a cluster or a standalone server is recognized by. An empty value is unknown.
 ///
 /// @param certificates the fingerprints that it has presented, the latest first
-/// @param members the fingerprints that the members' own certificates had before any renewal;
-///   empty on a standalone server and for a client that may not see them
+/// @param members the fingerprints that the members' own certificates had before any renewal; empty
+///   on a standalone server and for a client that may not see them
 /// @param host the name of a standalone server; empty for a cluster
 /// @param uuid the server key `volatile.uuid` of LXD 6.6 and later
 /// @param addresses those of the members, or of a standalone server

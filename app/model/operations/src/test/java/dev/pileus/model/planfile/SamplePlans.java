@@ -15,7 +15,8 @@ import java.time.ZoneOffset;
 
 /// Clusters with a certificate, and plans for them.
 public final class SamplePlans {
-    public static final Clock CLOCK = Clock.fixed(Instant.parse("2026-11-20T15:42:10Z"), ZoneOffset.UTC);
+    public static final Clock CLOCK =
+            Clock.fixed(Instant.parse("2026-11-20T15:42:10Z"), ZoneOffset.UTC);
     static final Messages ENGLISH = new Messages(Language.ENGLISH, CLOCK);
     static final Messages JAPANESE = new Messages(Language.JAPANESE, CLOCK);
     static final PlanRequest EVACUATE = new MemberRequest.Evacuate("m2", EvacuationMode.AUTOMATIC);

@@ -115,8 +115,7 @@ record MemberCertificateRenewal(DiagnosisService service, MemberReading member) 
     }
 
     private boolean isAway(ClusterEvidence now) {
-        return isStopped(host(now))
-                && others(now).stream().allMatch(MemberReading::isUp);
+        return isStopped(host(now)) && others(now).stream().allMatch(MemberReading::isUp);
     }
 
     /// Logs in to every other member with the new pair, since Incus and LXD can store a certificate

@@ -137,7 +137,8 @@ public record HostRepairSteps(WayOut way, DiagnosisService service, ClusterDiagn
     /// Runs a command on a member's host, and returns its output.
     ///
     /// @throws FailedException unless it succeeds
-    public static String run(DiagnosisService service, MemberReading member, String command, String input) {
+    public static String run(
+            DiagnosisService service, MemberReading member, String command, String input) {
         var host = new HostTarget(member.name(), member.member().url());
         try {
             return switch (service.hosts().run(host, command, input, COMMAND_TIMEOUT)) {

@@ -200,6 +200,16 @@ class ClusterChecksTest {
     }
 
     @Test
+    void aMembersExpiringCertificateLeadsToItsRenewal() {
+        var ending = HealthScene.certificateEndingIn(Duration.ofDays(20));
+        cluster.certificates.add(
+                new Certificate("m2", "server", false, List.of(), ending, "", "ab"));
+
+        assertThat(cluster.finding(CheckCode.CERT_EXPIRY).remedy().step())
+                .isEqualTo(new Remedy.Step.RenewCertificate(new Entity.Member("m2")));
+    }
+
+    @Test
     void anAcmeRenewalThatIsOverdueIsAWarning() {
         var code = CheckCode.CERT_EXPIRY;
         cluster.scene

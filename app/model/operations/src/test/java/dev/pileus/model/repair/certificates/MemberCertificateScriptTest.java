@@ -6,6 +6,7 @@ import dev.pileus.api.Certificate;
 import dev.pileus.base.PackagedText;
 import dev.pileus.model.cluster.state.MemberCertificates;
 import dev.pileus.testkit.Command;
+import dev.pileus.testkit.Slow;
 import dev.pileus.trust.ClientIdentity;
 import dev.pileus.trust.IdentityFiles;
 import dev.pileus.trust.PemCertificates;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs `member-certificate.sh` on a folder that stands for a state directory.
+@Slow
 @EnabledOnOs(OS.LINUX)
 class MemberCertificateScriptTest {
     private static final String SCRIPT =

@@ -70,7 +70,13 @@ public final class RenewalScene {
         var pem = PemCertificates.text(List.of(trusted));
         scene.certificate(
                 new Certificate(
-                        member, "server", false, List.of(), pem, "", Fingerprint.of(trusted).hex()));
+                        member,
+                        "server",
+                        false,
+                        List.of(),
+                        pem,
+                        "",
+                        Fingerprint.of(trusted).hex()));
     }
 
     public PlanFacts facts() throws IOException {
