@@ -7,7 +7,6 @@ import dev.pileus.testkit.BareDaemon;
 import dev.pileus.testkit.BareHost;
 import dev.pileus.testkit.InIsolatedNetwork;
 import dev.pileus.testkit.RealHosts;
-import dev.pileus.testkit.RealLxd;
 import dev.pileus.testkit.RealPileus;
 import dev.pileus.testkit.SeparateHosts;
 import dev.pileus.trust.ClientIdentity;
@@ -52,19 +51,12 @@ class ExpiredMemberCertificateIT {
 
     @Test
     @InIsolatedNetwork
-    @RealLxd
-    void aRestartedMemberOfLxd() throws Exception {
-        bringsBackARestartedMember(BareDaemon.LXD);
-    }
-
-    @Test
-    @InIsolatedNetwork
     @RealPileus
     void aRestartedMemberOfTheEngine() throws Exception {
-        bringsBackARestartedMember(BareDaemon.ENGINE);
+        bringsBackARestartedMember(BareDaemon.ENGINE, home);
     }
 
-    private void bringsBackARestartedMember(BareDaemon daemon) throws Exception {
+    static void bringsBackARestartedMember(BareDaemon daemon, Path home) throws Exception {
         try (var hosts = SeparateHosts.withSystemd(daemon)) {
             var drill = new RenewalDrill(hosts, daemon, home);
             drill.saveAccess(home);

@@ -43,6 +43,12 @@ record MemberCertificatePlan(
         implements StepPlan {
     static final String KEY = "certificate.member.";
 
+    MemberCertificatePlan {
+        others = List.copyOf(others);
+        obstacles = List.copyOf(obstacles);
+        cautions = List.copyOf(cautions);
+    }
+
     static MemberCertificatePlan of(
             String name, DiagnosisService service, ClusterEvidence evidence, ClusterImage image) {
         var member = evidence.member(name).filter(_ -> evidence.roster().hasLeader());
@@ -153,7 +159,7 @@ record MemberCertificatePlan(
         if (!certificate.getIssuerX500Principal().equals(certificate.getSubjectX500Principal())) {
             cautions.add(remark(Tone.CAUTION, "issued", name));
         }
-        return List.copyOf(cautions);
+        return cautions;
     }
 
     private static Remark remark(Tone tone, String key, Object argument) {
