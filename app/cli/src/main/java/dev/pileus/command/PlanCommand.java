@@ -49,6 +49,7 @@ import picocli.CommandLine.TypeConversionException;
             PlanPowerCommand.Shutdown.class,
             PlanPowerCommand.Startup.class,
             PlanCertificateCommand.class,
+            PlanMemberCertificateCommand.class,
             PlanAcmeCommand.class
         })
 final class PlanCommand {
@@ -274,7 +275,7 @@ final class PlanCommand {
 
     /// Returns the member name, or fails if it is unknown: the planner would treat a mistyped name
     /// as a member that has left.
-    private static String known(String member, ClusterImage image) {
+    static String known(String member, ClusterImage image) {
         if (image.members().isEmpty()) {
             throw new CommandFailure(Phrase.of("command.plan.standalone"));
         }
