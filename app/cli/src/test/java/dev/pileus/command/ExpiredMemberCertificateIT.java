@@ -45,7 +45,7 @@ class ExpiredMemberCertificateIT {
 
     private static void limitFounder(BareHost host, BareDaemon daemon) {
         if (host.name().equals("srv-a")) {
-            install(endingIn(Duration.ofSeconds(35)), host, daemon);
+            install(endingIn(Duration.ofSeconds(90)), host, daemon);
         }
     }
 

@@ -69,7 +69,13 @@ class ShutdownByHandIT {
             cluster.launch("web", "m4");
             cluster.launch("idle", "m2");
             cluster.launch("old", "m3");
-            cluster.client("init", RealCluster.IMAGE, "spare", "--target=m3", "-c", "boot.autostart=false");
+            cluster.client(
+                    "init",
+                    RealCluster.IMAGE,
+                    "spare",
+                    "--target=m3",
+                    "-c",
+                    "boot.autostart=false");
             cluster.client("config", "set", "spare", "volatile.last_state.power=RUNNING");
             SavedClusters.awaitBoot(cluster);
             assertThat(run(cluster, "evacuate", "m4").status()).isZero();
@@ -87,7 +93,10 @@ class ShutdownByHandIT {
             assertThat(down.status()).as("%s", down).isEqualTo(CommandFailure.FAILED);
             assertThat(down.out())
                     .contains(
-                            "m5 does not answer", "idle stays stopped", "Do not cut the power yet", "cannot tell whether m5 is off")
+                            "m5 does not answer",
+                            "idle stays stopped",
+                            "Do not cut the power yet",
+                            "cannot tell whether m5 is off")
                     .containsPattern(
                             "as root on (m\\d, and when those are off, on )?m1, m\\d, m\\d")
                     .doesNotContain("safe to cut");

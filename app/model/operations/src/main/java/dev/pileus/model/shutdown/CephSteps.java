@@ -1,9 +1,9 @@
 package dev.pileus.model.shutdown;
 
-import dev.pileus.model.change.StepPlan;
 import dev.pileus.base.Deadline;
 import dev.pileus.base.Retry;
 import dev.pileus.model.change.StepContext;
+import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.Task;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.hosts.services.CephFlags;
@@ -12,8 +12,8 @@ import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.List;
 
-/// Tells Ceph of a shutdown and of its end. Neither the hosts nor the instances wait for a flag that
-/// cannot be changed; the result then gives the command.
+/// Tells Ceph of a shutdown and of its end. Neither the hosts nor the instances wait for a flag
+/// that cannot be changed; the result then gives the command.
 final class CephSteps {
     private CephSteps() {}
 
@@ -56,12 +56,14 @@ final class CephSteps {
                 context.share().accept(0);
                 try {
                     ceph.set(flag, false);
-                ledger.change(
-                        before -> before.withNoout(Lists.minus(before.noout(), List.of(flag))));
+                    ledger.change(
+                            before -> before.withNoout(Lists.minus(before.noout(), List.of(flag))));
                 } catch (HostInquiry.UnreachableException failed) {
-                    throw new StepPlan.FailedException(Phrase.of("shutdown.ceph.uncleared",
-                                            CephFlags.command(flag, false),
-                                            failed.why()));
+                    throw new StepPlan.FailedException(
+                            Phrase.of(
+                                    "shutdown.ceph.uncleared",
+                                    CephFlags.command(flag, false),
+                                    failed.why()));
                 }
             }
         }

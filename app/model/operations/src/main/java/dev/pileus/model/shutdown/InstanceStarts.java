@@ -1,6 +1,5 @@
 package dev.pileus.model.shutdown;
 
-import dev.pileus.model.cluster.Reads;
 import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
 import dev.pileus.base.Deadline;
@@ -12,6 +11,7 @@ import dev.pileus.model.change.Task;
 import dev.pileus.model.change.power.ReadinessCheck;
 import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.Reads;
 import dev.pileus.model.cluster.work.ShutdownRecord;
 import dev.pileus.model.instances.mover.InstanceWork;
 import dev.pileus.model.text.Phrase;
@@ -64,14 +64,21 @@ record InstanceStarts(Site site, Duration patience) implements Task {
                                     noted.ephemeral().contains(Lists.title(one))));
             // One that runs is back even if it is not ready, so that no later run starts it again.
             var failed = Set.copyOf(batch.failed());
-            var back = Lists.titles(group.stream().filter(one -> !failed.contains(Lists.title(one)) || runs(context, one)).toList());
+            var back =
+                    Lists.titles(
+                            group.stream()
+                                    .filter(one ->
+                                            !failed.contains(Lists.title(one))
+                                                    || runs(context, one))
+                                    .toList());
             ledger.change(before -> without(before, back));
         }
         batch.require("shutdown.failed.start");
     }
 
     private static boolean runs(StepContext context, Instance listed) {
-        return Reads.attempt(() -> context.server().instances().get(listed.project(), listed.name()))
+        return Reads.attempt(
+                        () -> context.server().instances().get(listed.project(), listed.name()))
                 .filter(now -> now.value().isUp())
                 .isPresent();
     }

@@ -1,6 +1,5 @@
 package dev.pileus.model.shutdown;
 
-import java.util.Set;
 import dev.pileus.api.Instance;
 import dev.pileus.api.StatusCode;
 import dev.pileus.client.ClientException;
@@ -14,6 +13,7 @@ import dev.pileus.model.cluster.work.ShutdownRecord;
 import dev.pileus.model.instances.mover.InstanceWork;
 import dev.pileus.model.text.Phrase;
 import java.util.List;
+import java.util.Set;
 
 /// Shuts all instances down, by their priority across all members. A group that does not stop ends
 /// the step, since it may still need the groups after it.
@@ -47,7 +47,10 @@ record InstanceStops(Site site, boolean force) implements Task {
     /// Returns those in an error state on the given members, such as a machine that has panicked.
     static List<Instance> broken(List<Instance> instances, List<String> answering) {
         var members = Set.copyOf(answering);
-        return instances.stream().filter(one -> one.statusCode() == StatusCode.ERROR && members.contains(one.location())).toList();
+        return instances.stream()
+                .filter(one ->
+                        one.statusCode() == StatusCode.ERROR && members.contains(one.location()))
+                .toList();
     }
 
     @Override
@@ -79,7 +82,9 @@ record InstanceStops(Site site, boolean force) implements Task {
         }
         try {
             InstanceStop.resumeIfPaused(context, listed);
-            InstanceStop.shutDown(context, limit.isImmediate() ? limit : new ShutdownLimit(key, limit.seconds(), false));
+            InstanceStop.shutDown(
+                    context,
+                    limit.isImmediate() ? limit : new ShutdownLimit(key, limit.seconds(), false));
         } catch (InstanceStop.SlowShutdownException slow) {
             if (!force && !limit.forces()) {
                 throw new FailedException(Phrase.of("shutdown.slow", limit.seconds()));

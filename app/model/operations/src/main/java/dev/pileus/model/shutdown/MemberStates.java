@@ -1,12 +1,10 @@
 package dev.pileus.model.shutdown;
 
-import dev.pileus.api.Product;
-import dev.pileus.api.StatusCode;
-import dev.pileus.model.instances.mover.InstanceWork;
-import java.util.Map;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
+import dev.pileus.api.Product;
+import dev.pileus.api.StatusCode;
 import dev.pileus.base.Retry;
 import dev.pileus.client.Timeouts;
 import dev.pileus.model.change.StepContext;
@@ -16,9 +14,11 @@ import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.cluster.state.Origins;
 import dev.pileus.model.cluster.work.ShutdownRecord;
 import dev.pileus.model.forecast.EvacuationMode;
+import dev.pileus.model.instances.mover.InstanceWork;
 import dev.pileus.model.members.maintenance.DisplacedInstances;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -78,7 +78,9 @@ record MemberStates(StepContext context) {
 
     /// Returns a batch for changing members, of which LXD 6.8 and later allow one at a time.
     static Batch batch(StepContext context, int members) {
-        return context.server().server().get().product() == Product.LXD ? new Batch(context, members, 1) : new Batch(context, members);
+        return context.server().server().get().product() == Product.LXD
+                ? new Batch(context, members, 1)
+                : new Batch(context, members);
     }
 
     void evacuate(String member, Capabilities capabilities) {
@@ -102,9 +104,14 @@ record MemberStates(StepContext context) {
                     .forEach(one ->
                             DisplacedInstances.withholdFromServer(context, InstanceKey.of(one)));
             instances.stream()
-                    .filter(one -> one.location().equals(member) && one.statusCode() == StatusCode.STOPPED)
+                    .filter(one ->
+                            one.location().equals(member) && one.statusCode() == StatusCode.STOPPED)
                     .filter(one -> one.volatileKey(Instance.LAST_POWER).equals("RUNNING"))
-                    .forEach(one -> new InstanceWork(context).set(InstanceKey.of(one), _ -> Map.of(Instance.LAST_POWER, "STOPPED")));
+                    .forEach(one ->
+                            new InstanceWork(context)
+                                    .set(
+                                            InstanceKey.of(one),
+                                            _ -> Map.of(Instance.LAST_POWER, "STOPPED")));
             context.finish(context.server().members().restore(member, ""), LIMIT);
         }
     }

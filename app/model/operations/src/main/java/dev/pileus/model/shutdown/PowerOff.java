@@ -1,8 +1,8 @@
 package dev.pileus.model.shutdown;
 
-import dev.pileus.base.Deadline;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberStatus;
+import dev.pileus.base.Deadline;
 import dev.pileus.base.Retry;
 import dev.pileus.client.Timeouts;
 import dev.pileus.model.change.StepContext;
@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -62,18 +61,30 @@ record PowerOff(Site site) implements Task {
         var hosts = ledger.change(before -> MemberStates.noting(before, answering)).hosts();
         requireRest(context, answering);
         var entry = context.server().server().get().environment().serverName();
-        var all = context.server().members().list().stream().map(ClusterMember::serverName).toList();
+        var all =
+                context.server().members().list().stream().map(ClusterMember::serverName).toList();
 
         var responding = responding(hosts);
         var answers = answering.stream().map(ClusterMember::serverName).collect(Collectors.toSet());
-        var on = hosts.stream().filter(one -> answers.contains(one.name()) || responding.contains(one)).toList();
-        var last = on.stream().filter(one -> one.voter() || one.name().equals(entry) || site.isOwn(one) || site.isBastion(one)).toList();
+        var on =
+                hosts.stream()
+                        .filter(one -> answers.contains(one.name()) || responding.contains(one))
+                        .toList();
+        var last =
+                on.stream()
+                        .filter(one ->
+                                one.voter()
+                                        || one.name().equals(entry)
+                                        || site.isOwn(one)
+                                        || site.isBastion(one))
+                        .toList();
         var first = on.stream().filter(one -> !last.contains(one)).toList();
 
         var firstReached = identified(context.part(0, 0.1), first);
         switchOff(context.part(0.1, 0.5), firstReached);
         var firstLeft = Lists.minus(names(first), names(firstReached));
-        var lastReached = firstLeft.isEmpty() ? identified(context.part(0.5, 0.6), last) : List.<Host>of();
+        var lastReached =
+                firstLeft.isEmpty() ? identified(context.part(0.5, 0.6), last) : List.<Host>of();
         var seenOff = firstReached.stream().filter(responding::contains).toList();
         ledger.change(before -> ending(before, seenOff));
         switchOff(context.part(0.6, 1), lastReached);
@@ -84,7 +95,10 @@ record PowerOff(Site site) implements Task {
         var doubts = new ArrayList<Remark>();
         if (lastLeft.isEmpty()) {
             awaitAfterglow(context.withShare(_ -> {}), hosts);
-            doubtful = Lists.plus(doubtful, names(probe(hosts, result -> result != PortProbe.Result.SILENT)));
+            doubtful =
+                    Lists.plus(
+                            doubtful,
+                            names(probe(hosts, result -> result != PortProbe.Result.SILENT)));
         } else {
             doubts.add(instructions(firstLeft, lastLeft));
         }
@@ -96,7 +110,8 @@ record PowerOff(Site site) implements Task {
 
     /// Returns the last record that the cluster can store.
     private ShutdownRecord ending(ShutdownRecord before, List<Host> seenOff) {
-        var hosts = before.hosts().stream().map(one -> seenOff.contains(one) ? one.switchedOff() : one);
+        var hosts =
+                before.hosts().stream().map(one -> seenOff.contains(one) ? one.switchedOff() : one);
         return before.withHosts(hosts.toList())
                 .by(before.work().postponed(site.sources().clock().instant().plus(LAST_ORDERS)))
                 .at(ShutdownRecord.Stage.OFF);
@@ -119,7 +134,8 @@ record PowerOff(Site site) implements Task {
     /// Returns the hosts that the console can power off. It identifies all before it orders any, so
     /// that a wrong destination leaves the quorum for another attempt.
     private List<Host> identified(StepContext context, List<Host> wave) {
-        var reached = wave.stream().filter(one -> site.hasSsh(one.name()) && !site.isOwn(one)).toList();
+        var reached =
+                wave.stream().filter(one -> site.hasSsh(one.name()) && !site.isOwn(one)).toList();
         var hosts = site.hosts();
         var batch = new Batch(context, reached.size());
         batch.run(reached, Host::name, one -> require(hosts.identify(target(one))));
@@ -163,11 +179,12 @@ record PowerOff(Site site) implements Task {
 
     private void awaitSilence(StepContext context, List<Host> hosts, Deadline end) {
         var on = new ArrayList<>(hosts);
-        Retry.every(Duration.ofSeconds(1)).until(() -> {
-            on.retainAll(responding(on));
-            context.share().accept(1 - (double) on.size() / Math.max(1, hosts.size()));
-            return on.isEmpty() || end.passed();
-        });
+        Retry.every(Duration.ofSeconds(1))
+                .until(() -> {
+                    on.retainAll(responding(on));
+                    context.share().accept(1 - (double) on.size() / Math.max(1, hosts.size()));
+                    return on.isEmpty() || end.passed();
+                });
         if (!on.isEmpty()) {
             throw new FailedException(
                     Phrase.of("shutdown.stillOn", Lists.named(names(on)), on.size()),
@@ -204,9 +221,14 @@ record PowerOff(Site site) implements Task {
         var order =
                 first.isEmpty()
                         ? Phrase.of("shutdown.byHand", ORDER, String.join(", ", last))
-                        : Phrase.of("shutdown.byHand.inOrder", ORDER, String.join(", ", first), String.join(", ", last));
+                        : Phrase.of(
+                                "shutdown.byHand.inOrder",
+                                ORDER,
+                                String.join(", ", first),
+                                String.join(", ", last));
         var on = Lists.plus(first, last);
-        return new Remark(Tone.CAUTION, Phrase.of("shutdown.stillOn", Lists.named(on), on.size()), order);
+        return new Remark(
+                Tone.CAUTION, Phrase.of("shutdown.stillOn", Lists.named(on), on.size()), order);
     }
 
     private static List<String> names(List<Host> hosts) {

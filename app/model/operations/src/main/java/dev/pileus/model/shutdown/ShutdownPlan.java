@@ -1,9 +1,5 @@
 package dev.pileus.model.shutdown;
 
-import dev.pileus.model.cluster.state.ShutdownLimit;
-import dev.pileus.model.cluster.work.WorkRecords;
-import dev.pileus.model.settings.certificates.AcmeStatus;
-import java.time.Duration;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Instance;
 import dev.pileus.model.change.Affected;
@@ -18,15 +14,19 @@ import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.cluster.state.OwnWork;
+import dev.pileus.model.cluster.state.ShutdownLimit;
 import dev.pileus.model.cluster.work.ShutdownRecord;
 import dev.pileus.model.cluster.work.WorkClaim;
+import dev.pileus.model.cluster.work.WorkRecords;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.ServerRules;
 import dev.pileus.model.hosts.services.CephFlags;
 import dev.pileus.model.rolling.state.MemberRun.Step;
+import dev.pileus.model.settings.certificates.AcmeStatus;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -113,15 +113,25 @@ record ShutdownPlan(
                             Phrase.of("shutdown.silent", Lists.named(silent), silent.size()),
                             Phrase.of("shutdown.silent.detail")));
         }
-        var broken = Lists.titles(InstanceStops.broken(image.instances(), Lists.minus(image.memberNames(), silent)));
+        var broken =
+                Lists.titles(
+                        InstanceStops.broken(
+                                image.instances(), Lists.minus(image.memberNames(), silent)));
         if (!broken.isEmpty()) {
             cautions.add(Remark.caution("shutdown.broken", Lists.named(broken), broken.size()));
         }
         WorkRecords.shutdownIn(image)
                 .filter(earlier -> !earlier.holds())
-                .ifPresent(earlier -> cautions.add(new Remark(Tone.CAUTION, Phrase.of("shutdown.carriedOver"), earlier.remainder())));
+                .ifPresent(earlier ->
+                        cautions.add(
+                                new Remark(
+                                        Tone.CAUTION,
+                                        Phrase.of("shutdown.carriedOver"),
+                                        earlier.remainder())));
         if (image.capabilities().access().acmeMayCrashLeader()
-                && AcmeStatus.of(image).filter(acme -> acme.isDue(image.takenAt().plus(LONG_OUTAGE))).isPresent()) {
+                && AcmeStatus.of(image)
+                        .filter(acme -> acme.isDue(image.takenAt().plus(LONG_OUTAGE)))
+                        .isPresent()) {
             cautions.add(Remark.caution("shutdown.acme"));
         }
         var limits = image.instances().stream().filter(Instance::isUp).map(InstanceStops::limit);
@@ -193,7 +203,9 @@ record ShutdownPlan(
         if (doubts.isEmpty()) {
             return outcome;
         }
-        doubts.add(new Remark(Tone.OK, Phrase.of("shutdown.prepared"), Phrase.of("shutdown.afterwards")));
+        doubts.add(
+                new Remark(
+                        Tone.OK, Phrase.of("shutdown.prepared"), Phrase.of("shutdown.afterwards")));
         return new Outcome(false, doubts, outcome.states(), Optional.empty());
     }
 

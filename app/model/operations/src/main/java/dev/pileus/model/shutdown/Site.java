@@ -1,8 +1,7 @@
 package dev.pileus.model.shutdown;
 
-import dev.pileus.client.route.SshHost;
-import dev.pileus.model.hosts.HostRoute;
 import dev.pileus.client.HostAddress;
+import dev.pileus.client.route.SshHost;
 import dev.pileus.model.change.Need;
 import dev.pileus.model.change.Sources;
 import dev.pileus.model.change.StepContext;
@@ -11,6 +10,7 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.live.FreshImage;
 import dev.pileus.model.cluster.work.ShutdownRecord;
 import dev.pileus.model.hosts.HostAccess;
+import dev.pileus.model.hosts.HostRoute;
 import dev.pileus.model.hosts.HostSettings;
 import dev.pileus.model.hosts.Hosts;
 import dev.pileus.model.hosts.OwnHost;

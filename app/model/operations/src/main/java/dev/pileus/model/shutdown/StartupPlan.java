@@ -1,7 +1,5 @@
 package dev.pileus.model.shutdown;
 
-import dev.pileus.model.cluster.InstanceKey;
-import dev.pileus.model.instances.mover.InstanceWork;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.StoragePool;
 import dev.pileus.base.Deadline;
@@ -11,6 +9,7 @@ import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.Task;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.Reads;
 import dev.pileus.model.cluster.UnreadPart;
@@ -19,6 +18,7 @@ import dev.pileus.model.cluster.work.WorkClaim;
 import dev.pileus.model.cluster.work.WorkRecords;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.forecast.status.DoubtTexts;
+import dev.pileus.model.instances.mover.InstanceWork;
 import dev.pileus.model.rolling.state.MemberRun.Step;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
@@ -200,9 +200,12 @@ record StartupPlan(List<Step> steps, int instances, List<Remark> verdicts, List<
             var left = ledger.read();
             if (left.members().isEmpty() && left.instances().isEmpty() && left.noout().isEmpty()) {
                 // These were paused, and stay stopped.
-                new MemberStates(context).instances().stream()
-                        .filter(one -> left.ephemeral().contains(Lists.title(one)))
-                        .forEach(one -> new InstanceWork(context).setEphemeral(InstanceKey.of(one), true));
+                new MemberStates(context)
+                        .instances().stream()
+                                .filter(one -> left.ephemeral().contains(Lists.title(one)))
+                                .forEach(one ->
+                                        new InstanceWork(context)
+                                                .setEphemeral(InstanceKey.of(one), true));
                 ledger.delete();
             } else {
                 throw new FailedException(left.remainder(), Phrase.of("shutdown.left.advice"));

@@ -120,7 +120,13 @@ public record ShutdownRecord(
 
     /// Names what has not come back.
     public Phrase remainder() {
-        var names = Stream.of(members, instances, noout.isEmpty() ? List.<String>of() : List.of("Ceph noout")).flatMap(List::stream).toList();
+        var names =
+                Stream.of(
+                                members,
+                                instances,
+                                noout.isEmpty() ? List.<String>of() : List.of("Ceph noout"))
+                        .flatMap(List::stream)
+                        .toList();
         return Phrase.of("shutdown.left", Phrase.firstOf(names, NAMED, ", "), names.size());
     }
 

@@ -32,6 +32,8 @@ public record WorkClaim(
         REMOVAL,
         /// A join, or a replacement.
         JOIN,
+        /// The renewal of a member's own certificate.
+        RENEWAL,
         BACKUP,
         SHUTDOWN,
         STARTUP,
@@ -48,7 +50,7 @@ public record WorkClaim(
         }
 
         boolean changesMembership() {
-            return this == REMOVAL || this == JOIN;
+            return this == REMOVAL || this == JOIN || this == RENEWAL;
         }
 
         /// Returns whether the job changes the state of a member, on which the gates of a rolling

@@ -151,6 +151,7 @@ public record WorkRecord(
                     case EVACUATION -> "work.state.evacuation";
                     case RESTORE -> "work.state.restore";
                     case REMOVAL -> "work.state.removal";
+                    case RENEWAL -> "work.state.renewal";
                     case JOIN, MOVE, BACKUP, SHUTDOWN, STARTUP, UNKNOWN -> "work.state.other";
                 });
     }

@@ -1,9 +1,9 @@
 package dev.pileus.model.cluster.work;
 
-import java.time.Instant;
 import dev.pileus.api.Profile;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.text.Remark;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -63,7 +63,8 @@ public record WorkRecords(List<WorkRecord> all, Optional<ShutdownRecord> shutdow
     public static List<WorkRecord> in(ClusterImage image) {
         return image.observations().get(WorkRecords.class).stream()
                 .flatMap(records ->
-                        records.all.stream().filter(work -> !records.hasSwitchedOff(work, image.takenAt())))
+                        records.all.stream()
+                                .filter(work -> !records.hasSwitchedOff(work, image.takenAt())))
                 .filter(work -> !work.isVoid(image.takenAt()))
                 .filter(work -> !work.isCompletedRemoval(image::memberNames))
                 .toList();

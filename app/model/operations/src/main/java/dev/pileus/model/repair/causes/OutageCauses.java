@@ -55,7 +55,9 @@ public final class OutageCauses {
         var shutDown = SHUT_DOWN.find(member, cluster);
         if (shutDown.isPresent()) {
             // A fault that would keep the member from starting again still counts.
-            findings.removeIf(finding -> finding.is(HOST_UNREACHABLE) || (finding.is(DAEMON_STOPPED) && ShutDownCause.isRecent(cluster)));
+            findings.removeIf(finding ->
+                    finding.is(HOST_UNREACHABLE)
+                            || (finding.is(DAEMON_STOPPED) && ShutDownCause.isRecent(cluster)));
             findings.add(shutDown.get());
         } else if (!explains(findings)) {
             OTHERWISE.stream()

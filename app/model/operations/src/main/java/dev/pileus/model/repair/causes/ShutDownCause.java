@@ -1,10 +1,10 @@
 package dev.pileus.model.repair.causes;
 
-import java.time.Duration;
 import dev.pileus.model.repair.evidence.ClusterEvidence;
 import dev.pileus.model.repair.evidence.MemberReading;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
+import java.time.Duration;
 import java.util.Optional;
 
 /// The cluster was shut down on purpose, and the member's host is off or is going off.
@@ -13,7 +13,9 @@ final class ShutDownCause implements OutageCause {
 
     /// Returns whether a host whose daemon has stopped may still be going off.
     static boolean isRecent(ClusterEvidence cluster) {
-        return cluster.shutdown().filter(one -> !one.work().isOverdue(cluster.at().minus(GOING_OFF))).isPresent();
+        return cluster.shutdown()
+                .filter(one -> !one.work().isOverdue(cluster.at().minus(GOING_OFF)))
+                .isPresent();
     }
 
     @Override

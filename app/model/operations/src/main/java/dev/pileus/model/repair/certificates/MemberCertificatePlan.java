@@ -219,7 +219,7 @@ record MemberCertificatePlan(
     /// that takes a second member down.
     @Override
     public Optional<WorkClaim> claim() {
-        return Optional.of(WorkClaim.of(WorkClaim.Kind.JOIN, member).withPeers(others));
+        return Optional.of(WorkClaim.of(WorkClaim.Kind.RENEWAL, member).withPeers(others));
     }
 
     @Override

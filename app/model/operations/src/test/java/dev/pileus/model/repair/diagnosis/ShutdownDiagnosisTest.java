@@ -31,7 +31,8 @@ class ShutdownDiagnosisTest {
                         OutageScene.NOW,
                         OutageScene.NOW);
         var hosts =
-                Stream.of("m1", "m2", "m3").map(name -> new ShutdownRecord.Host(name, "", true, false));
+                Stream.of("m1", "m2", "m3")
+                        .map(name -> new ShutdownRecord.Host(name, "", true, false));
         scene.shutdown =
                 Optional.of(
                         ShutdownRecord.of(job)
@@ -60,7 +61,9 @@ class ShutdownDiagnosisTest {
 
     @Test
     void aDaemonThatIsStoppedLongAfterwardsIsAFault() {
-        scene.shutdown = scene.shutdown.map(one -> one.by(one.work().postponed(OutageScene.NOW.minusSeconds(3600))));
+        scene.shutdown =
+                scene.shutdown.map(
+                        one -> one.by(one.work().postponed(OutageScene.NOW.minusSeconds(3600))));
         scene.m1.stopped();
 
         assertThat(scene.causes()).contains("m1 DAEMON_STOPPED");
