@@ -1,5 +1,6 @@
 package dev.pileus.command;
 
+import dev.pileus.model.cluster.Subject;
 import dev.pileus.base.Retry;
 import dev.pileus.model.backup.job.BackupStatus;
 import dev.pileus.model.change.PlanFacts;
@@ -92,18 +93,19 @@ final class ClusterReading {
                 });
     }
 
-    /// Adds what the services say about a member that the request takes away.
+    /// Adds what the services say about the members that the request takes away.
     static ClusterImage withServices(
             ConnectedCluster cluster, Invocation invocation, PlanRequest request, ClusterImage read)
             throws InterruptedException {
         var image = withOutages(cluster, invocation, request, read);
         boolean leaves =
                 request instanceof MemberRequest.Evacuate
+                        || request instanceof MemberRequest.EvacuateSeveral
                         || request instanceof MemberRequest.Remove;
         return HostInquiry.inform(
                 cluster.hosts(invocation),
                 image,
-                leaves ? List.of(request.subject().name()) : List.of(),
+                leaves ? request.subject().all().stream().map(Subject::name).toList() : List.of(),
                 invocation.clock());
     }
 }

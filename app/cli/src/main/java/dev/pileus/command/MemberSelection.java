@@ -31,19 +31,22 @@ final class MemberSelection {
         }
         var chosen = new ArrayList<>(all ? image.memberNames() : names);
         chosen.forEach(name -> require(name, image));
-        for (var domain : domains) {
-            var members =
-                    image.members().stream()
-                            .filter(member -> member.member().failureDomain().equals(domain))
-                            .map(MemberImage::name)
-                            .toList();
-            if (members.isEmpty()) {
-                throw new CommandFailure(
-                        Phrase.of("rolling.cli.noDomain", domain), CommandFailure.USAGE);
-            }
-            chosen.addAll(members);
-        }
+        domains.forEach(domain -> chosen.addAll(ofDomain(domain, image)));
         return chosen;
+    }
+
+    /// Returns the members of a failure domain, and fails if it has none.
+    static List<String> ofDomain(String domain, ClusterImage image) {
+        var members =
+                image.members().stream()
+                        .filter(member -> member.member().failureDomain().equals(domain))
+                        .map(MemberImage::name)
+                        .toList();
+        if (members.isEmpty()) {
+            throw new CommandFailure(
+                    Phrase.of("rolling.cli.noDomain", domain), CommandFailure.USAGE);
+        }
+        return members;
     }
 
     /// Fails unless the cluster has a member of this name.

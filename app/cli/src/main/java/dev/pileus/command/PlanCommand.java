@@ -1,5 +1,6 @@
 package dev.pileus.command;
 
+import java.util.LinkedHashSet;
 import dev.pileus.api.Project;
 import dev.pileus.model.balance.BalanceLimits;
 import dev.pileus.model.balance.Balancer;
@@ -56,13 +57,37 @@ final class PlanCommand {
             description = "print this text, and exit")
     boolean help;
 
+    /// The base of the commands that plan the maintenance of one member or several.
+    abstract static class MembersCommand extends PlanningCommand {
+        @Parameters(paramLabel = "MEMBER", arity = "0..*", description = "the members")
+        List<String> names = new ArrayList<>();
+
+        @Option(
+                names = "--domain",
+                paramLabel = "NAME",
+                description = "the members of a failure domain; may be repeated")
+        List<String> domains = new ArrayList<>();
+
+        @Override
+        void checkArguments() {
+            if (names.isEmpty() && domains.isEmpty()) {
+                throw new CommandFailure(
+                        Phrase.of("command.plan.whichMembers"), CommandFailure.USAGE);
+            }
+        }
+
+        List<String> members(ClusterImage image) {
+            var members = new LinkedHashSet<String>();
+            names.forEach(name -> members.add(known(name, image)));
+            domains.forEach(domain -> members.addAll(MemberSelection.ofDomain(domain, image)));
+            return List.copyOf(members);
+        }
+    }
+
     @Command(
             name = "evacuate",
-            description = "Plans moving or stopping a member's instances for maintenance.")
-    static final class Evacuate extends PlanningCommand {
-        @Parameters(paramLabel = "MEMBER", description = "the member to evacuate")
-        String member = "";
-
+            description = "Plans moving or stopping the instances of members for maintenance.")
+    static final class Evacuate extends MembersCommand {
         @Option(
                 names = "--mode",
                 paramLabel = "MODE",
@@ -80,30 +105,27 @@ final class PlanCommand {
 
         @Override
         PlanRequest request(ConnectedCluster cluster, ClusterImage image) {
-            known(member, image);
-            return new MemberRequest.Evacuate(
-                    member, mode, staying.stream().map(typed -> resident(typed, image)).toList());
+            var members = members(image);
+            var keys = staying.stream().map(typed -> resident(typed, members, image)).toList();
+            return MemberRequest.evacuation(members, mode, keys);
         }
 
-        private InstanceKey resident(String typed, ClusterImage image) {
+        private static InstanceKey resident(String typed, List<String> members, ClusterImage image) {
             var parts = typed.split("/", 2);
             var key =
                     parts.length == 2
                             ? new InstanceKey(parts[0], parts[1])
                             : new InstanceKey(Project.DEFAULT, typed);
-            if (image.instance(key).filter(found -> found.location().equals(member)).isEmpty()) {
+            if (image.instance(key).filter(found -> members.contains(found.location())).isEmpty()) {
                 throw new CommandFailure(
-                        Phrase.of("command.plan.notOnMember", key.title(), member));
+                        Phrase.of("command.plan.notOnMember", key.title(), String.join(", ", members)));
             }
             return key;
         }
     }
 
-    @Command(name = "restore", description = "Plans the end of a member's maintenance.")
-    static final class Restore extends PlanningCommand {
-        @Parameters(paramLabel = "MEMBER", description = "the evacuated member")
-        String member = "";
-
+    @Command(name = "restore", description = "Plans the end of the maintenance of members.")
+    static final class Restore extends MembersCommand {
         @Option(
                 names = "--mode",
                 paramLabel = "everything|skip",
@@ -112,7 +134,7 @@ final class PlanCommand {
 
         @Override
         PlanRequest request(ConnectedCluster cluster, ClusterImage image) {
-            return new MemberRequest.Restore(known(member, image), mode, "");
+            return MemberRequest.restore(members(image), mode);
         }
     }
 

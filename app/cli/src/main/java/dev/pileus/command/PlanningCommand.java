@@ -16,8 +16,12 @@ abstract class PlanningCommand extends ConsoleCommand {
     /// @throws CommandFailure if they name a member or instance that does not exist
     abstract PlanRequest request(ConnectedCluster cluster, ClusterImage image);
 
+    /// Fails for arguments that are wrong on any cluster, before a connection is opened.
+    void checkArguments() {}
+
     @Override
     protected final int run(Invocation invocation) throws InterruptedException {
+        checkArguments();
         try (var cluster = connect.openToRead(invocation)) {
             var read = ClusterReading.fresh(cluster, invocation);
             var request = request(cluster, read);

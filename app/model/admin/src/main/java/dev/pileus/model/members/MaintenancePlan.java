@@ -91,7 +91,7 @@ public record MaintenancePlan(
         boolean ceph = image.member(member).filter(MemberImage::hasManagedCeph).isPresent();
         var services =
                 forecast.canRun() && MaintenanceRefusals.of(forecast, image).isEmpty()
-                        ? ServiceWarnings.ofEvacuation(image, member)
+                        ? ServiceWarnings.ofEvacuation(image, List.of(member))
                         : ServiceWarnings.NONE;
         return new MaintenancePlan(forecast, commands, "", ceph, services, notes);
     }
@@ -116,6 +116,11 @@ public record MaintenancePlan(
                                         .because(work.attribution()));
         return new MaintenancePlan(
                 forecast, commands, domain, false, ServiceWarnings.NONE, notes.toList());
+    }
+
+    /// Returns this plan as part of one that asks the hosts' services about all its members.
+    MaintenancePlan withoutServices() {
+        return new MaintenancePlan(forecast, commands, domain, ceph, ServiceWarnings.NONE, notes);
     }
 
     /// Returns this plan, or a [RefusedPlan] if a fault that Health reports is certain to fail it.

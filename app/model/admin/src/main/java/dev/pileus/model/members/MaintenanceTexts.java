@@ -48,26 +48,26 @@ public final class MaintenanceTexts {
 
     private PlanSheet evacuation(MaintenancePlan plan, EvacuationForecast forecast) {
         var member = forecast.member();
-        var leaving =
-                forecast.instances().stream().filter(one -> leaves(one.destination())).count();
-        var deleted =
-                forecast.instances().stream()
-                        .filter(one -> one.destination() instanceof Destination.Deleted)
-                        .count();
         return new PlanSheet(
                 messages.text("plan.evacuate.title", member),
-                seesInstances(forecast.obstacles())
-                        ? messages.text("plan.evacuate.subtitle", member, leaving, deleted)
-                        : "",
+                seesInstances(forecast.obstacles()) ? subtitle(member, forecast.instances()) : "",
                 plan.verdicts(),
                 heads("plan.goesTo"),
                 rows(forecast),
                 seesInstances(forecast.obstacles()) ? messages.text("plan.none", member) : "",
-                after(forecast),
+                after(member, forecast.counts(), forecast.instances()),
                 remarks(plan),
                 plan.commandLines(),
                 !forecast.moves().isEmpty(),
                 approval("plan.evacuate", plan));
+    }
+
+    /// Counts the instances that leave the members, and those that are deleted.
+    String subtitle(String members, List<InstanceForecast> instances) {
+        var destinations = instances.stream().map(InstanceForecast::destination).toList();
+        var leaving = destinations.stream().filter(MaintenanceTexts::leaves).count();
+        var deleted = destinations.stream().filter(Destination.Deleted.class::isInstance).count();
+        return messages.text("plan.evacuate.subtitle", members, leaving, deleted);
     }
 
     /// Returns whether the plan knows all instances; false if access is restricted or data is
@@ -235,13 +235,11 @@ public final class MaintenanceTexts {
 
     /// Describes the members' instance counts after the evacuation, with the number of instances
     /// whose target cannot be predicted.
-    private String after(EvacuationForecast forecast) {
-        var known = after(forecast.member(), forecast.counts());
+    String after(String member, List<MemberCount> counts, List<InstanceForecast> instances) {
+        var known = after(member, counts);
         var deleted =
-                forecast.instances().stream()
-                        .filter(one -> one.meanwhile() == UserImpact.DELETED)
-                        .count();
-        long unplaced = -forecast.counts().stream().mapToInt(MemberCount::change).sum() - deleted;
+                instances.stream().filter(one -> one.meanwhile() == UserImpact.DELETED).count();
+        long unplaced = -counts.stream().mapToInt(MemberCount::change).sum() - deleted;
         return unplaced > 0 ? messages.text("plan.afterUnplaced", known, unplaced) : known;
     }
 
@@ -269,14 +267,16 @@ public final class MaintenanceTexts {
 
     private static List<Remark> remarks(MaintenancePlan plan) {
         var forecast = plan.forecast();
-        var notes = forecast.canRun() ? notes(forecast) : List.<Remark>of();
+        var notes = forecast.canRun() ? notes(List.of(forecast)) : List.<Remark>of();
         return Stream.of(plan.obstacles(), plan.cautions(), notes).flatMap(List::stream).toList();
     }
 
     /// Returns the remarks on the console's own moves, which need no consent.
-    private static List<Remark> notes(MaintenanceForecast forecast) {
-        var notes = new ArrayList<>(MoveTexts.notes(forecast.moves()));
-        notes.addAll(ShutdownLimit.remarks(forecast.shutdowns()));
+    static List<Remark> notes(List<MaintenanceForecast> forecasts) {
+        var moves = forecasts.stream().flatMap(forecast -> forecast.moves().stream());
+        var shutdowns = forecasts.stream().flatMap(forecast -> forecast.shutdowns().stream());
+        var notes = new ArrayList<>(MoveTexts.notes(moves.toList()));
+        notes.addAll(ShutdownLimit.remarks(shutdowns.toList()));
         return notes;
     }
 

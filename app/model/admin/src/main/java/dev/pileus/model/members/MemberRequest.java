@@ -1,5 +1,6 @@
 package dev.pileus.model.members;
 
+import java.util.function.Function;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.model.change.Footprint;
 import dev.pileus.model.change.Need;
@@ -54,6 +55,21 @@ public sealed interface MemberRequest extends PlanRequest {
         return false;
     }
 
+    /// Returns the evacuation of one member, or that of several in one plan.
+    static MemberRequest evacuation(
+            List<String> members, EvacuationMode mode, List<InstanceKey> staying) {
+        return members.size() == 1
+                ? new Evacuate(members.getFirst(), mode, staying)
+                : new EvacuateSeveral(members, mode, staying);
+    }
+
+    /// Returns the restore of one member, or that of several in one plan.
+    static MemberRequest restore(List<String> members, RestoreMode mode) {
+        return members.size() == 1
+                ? new Restore(members.getFirst(), mode, "")
+                : new RestoreSeveral(members, mode);
+    }
+
     /// Moves or stops the instances of a member and puts it into maintenance.
     ///
     /// @param staying instances that stay stopped, so that their local volumes are not copied
@@ -75,19 +91,21 @@ public sealed interface MemberRequest extends PlanRequest {
 
         @Override
         public List<Need<?>> needs(ClusterImage image) {
-            var needs = new ArrayList<Need<?>>();
-            if (Quorum.of(image).holds()) {
-                needs.addAll(ReplicaReadiness.of(image.instancesOn(member).stream()));
-                CarriedVolumeSizes.of(image, member).ifPresent(needs::add);
-            }
-            return needs;
+            return new EvacuateSeveral(List.of(member), mode, staying).needs(image);
         }
 
         @Override
         public PlannedChange draft(PlanFacts facts) {
-            var image = ReplicaReadiness.inform(facts);
+            return draft(facts.at(ReplicaReadiness.inform(facts)), this::leaving);
+        }
+
+        /// Computes the plan from facts whose image knows the readiness of the replicas.
+        ///
+        /// @param leaving gives the request that also leaves an instance stopped
+        PlannedChange draft(PlanFacts facts, Function<InstanceKey, PlanRequest> leaving) {
+            var image = facts.image();
             var forecast = EvacuationForecast.of(image, member, mode, facts.remote(), staying);
-            var notes = new ArrayList<>(CarriedVolumeSizes.effects(facts, forecast, this::leaving));
+            var notes = new ArrayList<>(CarriedVolumeSizes.effects(facts, forecast, leaving));
             notes.addAll(VolumeNamesakes.effects(image, forecast));
             var plan = MaintenancePlan.evacuation(image, forecast, facts.commands(), notes);
             return cannotStay(image)
@@ -132,6 +150,84 @@ public sealed interface MemberRequest extends PlanRequest {
         }
     }
 
+    /// Evacuates members one after the other, and sends no instance to any of them. Skips those
+    /// that are evacuated already.
+    @JsonTypeName("member.evacuate-several")
+    record EvacuateSeveral(
+            List<String> members, EvacuationMode mode, @OmittedIfEmpty List<InstanceKey> staying)
+            implements MemberRequest {
+        public EvacuateSeveral {
+            members = JointPlanner.distinct(members);
+            staying = List.copyOf(staying);
+        }
+
+        @Override
+        public Entity subject() {
+            return Entity.ofMembers(members);
+        }
+
+        @Override
+        public List<Need<?>> needs(ClusterImage image) {
+            var needs = new ArrayList<Need<?>>();
+            if (Quorum.of(image).holds()) {
+                var leaving = members.stream().map(image::instancesOn).flatMap(List::stream);
+                needs.addAll(ReplicaReadiness.of(leaving));
+                members.forEach(name -> CarriedVolumeSizes.of(image, name).ifPresent(needs::add));
+            }
+            return needs;
+        }
+
+        @Override
+        public PlannedChange draft(PlanFacts facts) {
+            return JointPlanner.evacuation(this, facts);
+        }
+
+        EvacuateSeveral leaving(InstanceKey instance) {
+            return new EvacuateSeveral(
+                    members, mode, Stream.concat(staying.stream(), Stream.of(instance)).toList());
+        }
+
+        @Override
+        public boolean plansRemainder() {
+            return true;
+        }
+    }
+
+    /// Restores members one after the other. Skips those that are back already.
+    @JsonTypeName("member.restore-several")
+    record RestoreSeveral(List<String> members, RestoreMode mode) implements MemberRequest {
+        public RestoreSeveral {
+            members = JointPlanner.distinct(members);
+        }
+
+        @Override
+        public Entity subject() {
+            return Entity.ofMembers(members);
+        }
+
+        @Override
+        public List<Need<?>> needs(ClusterImage image) {
+            if (!Quorum.of(image).holds()) {
+                return List.of();
+            }
+            return ReplicaReadiness.of(
+                    members.stream()
+                            .map(member -> DisplacedInstances.running(image.instances(), member))
+                            .flatMap(List::stream)
+                            .flatMap(key -> image.instance(key).stream()));
+        }
+
+        @Override
+        public PlannedChange draft(PlanFacts facts) {
+            return JointPlanner.restore(this, facts);
+        }
+
+        @Override
+        public boolean plansRemainder() {
+            return true;
+        }
+    }
+
     /// Ends the maintenance of a member.
     ///
     /// @param domain its new failure domain; empty to keep the current one
@@ -144,12 +240,7 @@ public sealed interface MemberRequest extends PlanRequest {
 
         @Override
         public List<Need<?>> needs(ClusterImage image) {
-            if (!Quorum.of(image).holds()) {
-                return List.of();
-            }
-            var returning = DisplacedInstances.running(image.instances(), member);
-            return ReplicaReadiness.of(
-                    returning.stream().flatMap(key -> image.instance(key).stream()));
+            return new RestoreSeveral(List.of(member), mode).needs(image);
         }
 
         @Override

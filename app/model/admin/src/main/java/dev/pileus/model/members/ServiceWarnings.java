@@ -27,16 +27,16 @@ public record ServiceWarnings(List<Remark> remarks, Optional<Phrase> outage, Lis
     public static final ServiceWarnings NONE =
             new ServiceWarnings(List.of(), Optional.empty(), List.of());
 
-    static ServiceWarnings ofEvacuation(ClusterImage image, String member) {
-        var answers = HostServices.forReboot(image, List.of(member));
+    static ServiceWarnings ofEvacuation(ClusterImage image, List<String> members) {
+        var answers = HostServices.forReboot(image, members);
         answers.values().removeIf(ServiceAnswer::isYes);
         return of(
-                cutOff(Effect.Kind.DOWN_UNTIL_RESTORE, image, member),
+                cutOff(Effect.Kind.DOWN_UNTIL_RESTORE, image, members),
                 answers,
                 answer ->
                         new Remark(
                                 answer.tone(),
-                                Phrase.of("services.plan.keepOn", member),
+                                Phrase.of("services.plan.keepOn", String.join(", ", members)),
                                 answer.ground()));
     }
 
@@ -49,7 +49,7 @@ public record ServiceWarnings(List<Remark> remarks, Optional<Phrase> outage, Lis
                                 && (entry.getKey().equals(HostServices.OVN_GATEWAYS)
                                         || !entry.getKey().needsAsking(image, member)));
         return of(
-                cutOff(Effect.Kind.DOWN, image, member),
+                cutOff(Effect.Kind.DOWN, image, List.of(member)),
                 answers,
                 answer ->
                         new Remark(
@@ -58,8 +58,8 @@ public record ServiceWarnings(List<Remark> remarks, Optional<Phrase> outage, Lis
                                 Phrase.of("services.plan.stays", member)));
     }
 
-    private static List<Effect> cutOff(Effect.Kind kind, ClusterImage image, String member) {
-        return UplinkGateways.cutOff(image, List.of(member)).stream()
+    private static List<Effect> cutOff(Effect.Kind kind, ClusterImage image, List<String> members) {
+        return UplinkGateways.cutOff(image, members).stream()
                 .map(Affected.Type.NETWORK::named)
                 .map(network -> Effect.of(kind, network, "services.plan.cutOff"))
                 .toList();

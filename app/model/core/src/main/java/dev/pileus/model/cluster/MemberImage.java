@@ -162,6 +162,11 @@ public record MemberImage(
             return new MemberLoad(load, processors, memoryUsed, memoryTotal, uptime, pools, other);
         }
 
+        /// Returns these load figures with other bytes in use, for a forecast.
+        public MemberLoad using(long memory, Map<String, MemberState.Usage> storage) {
+            return new MemberLoad(load, processors, memory, memoryTotal, uptime, storage, report);
+        }
+
         /// Share of the processors in use, 0 to 1; empty while unknown.
         public OptionalDouble processorShare() {
             return load.isEmpty() || processors == 0

@@ -1,5 +1,6 @@
 package dev.pileus.model.forecast;
 
+import java.util.List;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.MemberImage;
@@ -72,6 +73,24 @@ public final class QuorumReader {
         }
         var afterwards = successor.isPresent() ? now : down.withOneVoteLess().quorum();
         return new QuorumForecast(now, afterwards, afterwards, successor, leadership);
+    }
+
+    /// Predicts the quorum after several members are evacuated, and after all then go down at once.
+    ///
+    /// @param after the cluster once the last of them is evacuated
+    public static QuorumForecast together(
+            ClusterImage before, ClusterImage after, List<String> members) {
+        var leader =
+                before.leader()
+                        .map(MemberImage::name)
+                        .filter(members::contains)
+                        .orElse(members.getFirst());
+        return new QuorumForecast(
+                now(before),
+                now(after),
+                without(after, members),
+                Optional.empty(),
+                leadership(before, leader, ServerRules.of(before.server()).guardsVoters()));
     }
 
     private static Leadership leadership(ClusterImage image, String name, boolean handsOver) {

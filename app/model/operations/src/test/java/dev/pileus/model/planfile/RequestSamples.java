@@ -1,5 +1,9 @@
 package dev.pileus.model.planfile;
 
+import dev.pileus.api.Instance;
+import dev.pileus.model.members.MemberRequest;
+import dev.pileus.model.forecast.EvacuationMode;
+import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.api.yaml.YamlReader;
 import dev.pileus.model.backup.restore.BackupLocation;
 import dev.pileus.model.balance.moves.BalanceRequest;
@@ -73,6 +77,7 @@ final class RequestSamples {
             CHANGE copy-to-pool
             INTERRUPTION copy-to-project instance-change-power-restart
             INTERRUPTION balance instance-move join member-evacuate member-restore transfer
+            INTERRUPTION member-evacuate-several member-restore-several
             NONE access-issue-token access-restrict-client access-revoke-trust-token apart
             NONE archive-export archive-import-instance archive-import-volume backup backup-proof
             NONE cluster-form cluster-revoke-token config-of-image config-of-member
@@ -120,6 +125,7 @@ final class RequestSamples {
         all.add(acme());
         all.addAll(joins(folder));
         all.add(balance());
+        all.addAll(severalMembers());
         all.add(finishMove());
         all.add(release());
         all.add(apart());
@@ -215,6 +221,28 @@ final class RequestSamples {
                 PlanFacts.of(image, ""),
                 Set.of(),
                 true);
+    }
+
+    private static List<Sample> severalMembers() {
+        var members = List.of("m2", "m4");
+        var scene = SamplePlans.scene().status("Online", "m4");
+        var online = SamplePlans.image(scene);
+        var away = Guest.running("away").on("m3").with(Instance.EVACUATE_ORIGIN, "m4");
+        var evacuated = SamplePlans.image(scene.status("Evacuated", "m2", "m4").add(away));
+        var all = Set.of("m1", "m2", "m3", "m4");
+        return List.of(
+                new Sample(
+                        "member-evacuate-several",
+                        MemberRequest.evacuation(members, EvacuationMode.AUTOMATIC, List.of()),
+                        PlanFacts.of(online, ""),
+                        all,
+                        true),
+                new Sample(
+                        "member-restore-several",
+                        MemberRequest.restore(members, RestoreMode.EVERYTHING),
+                        PlanFacts.of(evacuated, ""),
+                        all,
+                        true));
     }
 
     private static Sample balance() {

@@ -1,5 +1,7 @@
 package dev.pileus.model.members.maintenance;
 
+import dev.pileus.model.forecast.placement.LeavingMembers;
+import dev.pileus.model.forecast.Quorum.QuorumForecast;
 import dev.pileus.api.Instance;
 import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.Effect;
@@ -60,7 +62,10 @@ public final class MaintenanceEffects {
         switch (forecast) {
             case EvacuationForecast evacuation -> {
                 reader.addEvacuation(evacuation, Kind.DOWN_UNTIL_RESTORE);
-                reader.addDatabase(evacuation);
+                var quorum = evacuation.quorum();
+                var member = evacuation.member();
+                onDatabase(List.of(member), quorum, QuorumTexts.of(member, quorum))
+                        .ifPresent(reader.effects::add);
             }
             case RestoreForecast restore -> reader.addRestore(restore);
         }
@@ -164,22 +169,24 @@ public final class MaintenanceEffects {
         return List.of(effect.kind(), effect.subject(), effect.certain());
     }
 
-    /// Leaves a quorum that is safe, lost or unknown to the plan's verdict.
-    private void addDatabase(EvacuationForecast evacuation) {
-        var quorum = evacuation.quorum();
-        var verdict = QuorumTexts.of(evacuation.member(), quorum);
-        if (verdict.tone() == Tone.CAUTION && quorum.afterwards().holds()) {
-            var reason =
-                    switch (quorum.ifDown().state()) {
-                        case LOST -> "quorumLost";
-                        case UNKNOWN -> "quorumUnknown";
-                        case SAFE, NONE_TO_SPARE, STANDALONE -> "vote";
-                    };
-            effects.add(
-                    Effect.of(Kind.LESS_MARGIN, Affected.DATABASE, "plan.effect.database")
-                            .because(Phrase.of("plan.effect.why." + reason, evacuation.member()))
-                            .withGrounds(List.of(verdict)));
+    /// Returns the effect on the database while these members are away. Leaves a quorum that is
+    /// safe, lost or unknown to the plan's verdict.
+    public static Optional<Effect> onDatabase(
+            List<String> members, QuorumForecast quorum, Remark verdict) {
+        if (verdict.tone() != Tone.CAUTION || !quorum.afterwards().holds()) {
+            return Optional.empty();
         }
+        var reason =
+                switch (quorum.ifDown().state()) {
+                    case LOST -> "quorumLost";
+                    case UNKNOWN -> "quorumUnknown";
+                    case SAFE, NONE_TO_SPARE, STANDALONE -> "vote";
+                };
+        var names = String.join(", ", members);
+        return Optional.of(
+                Effect.of(Kind.LESS_MARGIN, Affected.DATABASE, "plan.effect.database")
+                        .because(Phrase.of("plan.effect.why." + reason, names, members.size()))
+                        .withGrounds(List.of(verdict)));
     }
 
     /// Offers to move an instance beforehand, if it can leave and is known to start elsewhere.
@@ -208,6 +215,7 @@ public final class MaintenanceEffects {
                 .of(instance).stream()
                         .filter(member -> !member.equals(instance.location()))
                         .filter(member -> ReplicaStops.isInService(image, member))
+                        .filter(member -> !LeavingMembers.in(image).includes(member))
                         .sorted()
                         .limit(MAX_TRIED)
                         .filter(member -> servesOn(instance, member))

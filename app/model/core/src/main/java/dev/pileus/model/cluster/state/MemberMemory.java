@@ -70,17 +70,7 @@ public record MemberMemory(long used, long total, long doubt, Source source, boo
         if (bytes == 0) {
             return member;
         }
-        var load =
-                member.load()
-                        .map(old ->
-                                new MemberLoad(
-                                        old.load(),
-                                        old.processors(),
-                                        old.memoryUsed() + bytes,
-                                        old.memoryTotal(),
-                                        old.uptime(),
-                                        old.pools(),
-                                        old.report()));
+        var load = member.load().map(old -> old.using(old.memoryUsed() + bytes, old.pools()));
         return new MemberImage(
                 member.member(),
                 load,

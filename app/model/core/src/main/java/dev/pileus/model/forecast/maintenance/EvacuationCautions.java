@@ -1,5 +1,6 @@
 package dev.pileus.model.forecast.maintenance;
 
+import dev.pileus.model.forecast.placement.LeavingMembers;
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
@@ -206,8 +207,12 @@ final class EvacuationCautions {
         return inputs.image();
     }
 
+    /// Returns the members that the plan does not evacuate.
     private Stream<MemberImage> others() {
-        return image().members().stream().filter(other -> !other.name().equals(inputs.member()));
+        var leaving = LeavingMembers.in(image());
+        return image().members().stream()
+                .filter(other ->
+                        !other.name().equals(inputs.member()) && !leaving.includes(other.name()));
     }
 
     private List<InstanceKey> meanwhile(UserImpact meanwhile) {

@@ -1,5 +1,6 @@
 package dev.pileus.model.forecast.maintenance;
 
+import dev.pileus.model.forecast.placement.LeavingMembers;
 import dev.pileus.api.Instance;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
@@ -194,11 +195,12 @@ record EvacuationForecaster(
     }
 
     /// Returns the step of the evacuation. Its commands begin with the moves that the stock
-    /// client's evacuation would not make, or not in this order.
+    /// client's evacuation would not make, or not in this order or to these members.
     private PlanStep evacuation(StockCommands commands, List<PlannedMove> moves) {
         var lines = new ArrayList<String>();
+        boolean joint = LeavingMembers.in(image).includes(member);
         for (var move : moves) {
-            if (!move.volumes().isEmpty() || !move.services().isEmpty()) {
+            if (joint || !move.volumes().isEmpty() || !move.services().isEmpty()) {
                 move.parts().forEach(part -> lines.addAll(origin(commands, part)));
                 lines.addAll(move.commands(commands));
             }

@@ -95,6 +95,7 @@ final class EvacuationMoves {
         }
         var taken = new HashSet<String>();
         group.volumes().forEach(volume -> taken.addAll(volume.holders(image.definitions())));
+        taken.addAll(MaintenanceProjection.receivers(image, group.volumes()));
         var candidates =
                 candidates(group).stream()
                         .filter(target -> !taken.contains(target))

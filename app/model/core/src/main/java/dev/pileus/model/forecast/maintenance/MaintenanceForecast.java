@@ -1,5 +1,6 @@
 package dev.pileus.model.forecast.maintenance;
 
+import dev.pileus.model.forecast.Quorum.MemberCount;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.state.ShutdownLimit;
@@ -15,6 +16,9 @@ public sealed interface MaintenanceForecast permits EvacuationForecast, RestoreF
 
     /// Returns the name of the member that is evacuated or restored.
     String member();
+
+    /// Returns the instance counts of every member, in the server's order.
+    List<MemberCount> counts();
 
     /// Returns the requests in execution order. Also filled if they cannot run, for display.
     List<PlanStep> steps();

@@ -1,5 +1,6 @@
 package dev.pileus.model.forecast.maintenance;
 
+import dev.pileus.model.forecast.placement.LeavingMembers;
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Operation;
@@ -78,6 +79,7 @@ final class ScriptedEvacuations {
                 forecaster.mode(),
                 forecaster.scriptlet(),
                 forecaster.scriptedAtOnce(),
+                LeavingMembers.in(image),
                 image.pending(),
                 image.unread(),
                 image.isRestricted(),

@@ -38,6 +38,7 @@ public final class PlacementForecast {
     static final int STABLE_SORT = 12;
 
     private final List<MemberImage> others;
+    private final LeavingMembers leaving;
     private final Fit fit;
     private final boolean sorts;
     private final Function<String, List<String>> projectGroups;
@@ -100,6 +101,7 @@ public final class PlacementForecast {
         this.fit = fit;
         this.sorts = rules.sortsCandidates();
         this.others = others;
+        leaving = LeavingMembers.in(image);
         image.instances().forEach(instance -> loads.merge(instance.location(), 1, Integer::sum));
         image.operations().stream()
                 .filter(PlacementForecast::creates)
@@ -136,6 +138,10 @@ public final class PlacementForecast {
                                                     member.name(),
                                                     Obstruction.OUTSIDE_GROUP,
                                                     String.join(", ", allowed))))
+                    .or(() ->
+                            Optional.of(member.name())
+                                    .filter(leaving::includes)
+                                    .map(name -> new Misfit(name, Obstruction.IN_MAINTENANCE, "")))
                     .ifPresentOrElse(misfits::add, () -> fitting.add(member.member()));
         }
         return new Eligibility(fitting, misfits);

@@ -1,5 +1,6 @@
 package dev.pileus.model.forecast.start;
 
+import dev.pileus.model.cluster.MemberImage.MemberLoad;
 import dev.pileus.model.forecast.start.StartRisk.Cause;
 import java.util.HashMap;
 import java.util.Map;
@@ -36,5 +37,10 @@ final class FreeMemoryCheck implements StartCheck {
     @Override
     public void reserve(Arrival arrival) {
         reserved.merge(arrival.target(), memory.needed(arrival.instance()), Long::sum);
+    }
+
+    @Override
+    public MemberLoad afterArrivals(String member, MemberLoad load) {
+        return load.using(load.memoryUsed() + reserved.getOrDefault(member, 0L), load.pools());
     }
 }

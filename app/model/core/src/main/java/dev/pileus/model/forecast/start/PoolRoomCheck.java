@@ -1,5 +1,6 @@
 package dev.pileus.model.forecast.start;
 
+import dev.pileus.model.cluster.MemberImage.MemberLoad;
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberState;
 import dev.pileus.model.cluster.ClusterImage;
@@ -77,6 +78,16 @@ final class PoolRoomCheck implements StartCheck {
                     reserved.merge(route.to(), size(arrival.instance(), route), Long::sum);
                     sent.merge(route, measured(arrival.instance()) > 0 ? 0 : 1, Integer::sum);
                 });
+    }
+
+    @Override
+    public MemberLoad afterArrivals(String member, MemberLoad load) {
+        var pools = new HashMap<>(load.pools());
+        pools.replaceAll((pool, usage) ->
+                new MemberState.Usage(
+                        usage.used() + reserved.getOrDefault(new Place(member, pool), 0L),
+                        usage.total()));
+        return load.using(load.memoryUsed(), pools);
     }
 
     private Optional<Route> route(Arrival arrival) {

@@ -1,5 +1,6 @@
 package dev.pileus.model.forecast.start;
 
+import dev.pileus.model.cluster.MemberImage.MemberLoad;
 import dev.pileus.model.forecast.start.StartRisk.Cause;
 import java.util.stream.Stream;
 
@@ -16,6 +17,11 @@ interface StartCheck {
 
     /// Counts an arrival towards later checks, once its own have run.
     default void reserve(Arrival arrival) {}
+
+    /// Returns a member's load with what the arrivals so far take from it.
+    default MemberLoad afterArrivals(String member, MemberLoad load) {
+        return load;
+    }
 
     /// Returns whether the check applies to an instance that stays stopped.
     default boolean coversCopy() {

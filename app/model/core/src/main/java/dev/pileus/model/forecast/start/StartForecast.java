@@ -1,5 +1,6 @@
 package dev.pileus.model.forecast.start;
 
+import dev.pileus.model.cluster.MemberImage.MemberLoad;
 import dev.pileus.api.Instance;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
@@ -167,6 +168,15 @@ public final class StartForecast {
             neighbours.add(expected, targets);
         }
         return prospect;
+    }
+
+    /// Returns a member's load with the memory and the room that the arrivals so far take.
+    public MemberLoad afterArrivals(String member, MemberLoad load) {
+        var grown = load;
+        for (var check : checks) {
+            grown = check.afterArrivals(member, grown);
+        }
+        return grown;
     }
 
     /// Returns those of the [#failedStarts] whose cause Health reports.

@@ -17,12 +17,37 @@ public final class QuorumTexts {
     /// Describes an evacuation's effect on the quorum, with the effect on the database leadership
     /// as its detail.
     public static Remark of(String member, QuorumForecast forecast) {
+        return remark(verdict(member, forecast), member, forecast);
+    }
+
+    /// Works as [#of] for several members that are away at the same time.
+    ///
+    /// @param leader the database's leader; is named only if it is one of them
+    public static Remark together(Phrase members, String leader, QuorumForecast forecast) {
+        var now = forecast.afterwards();
+        if (!now.holds()) {
+            return of(leader, forecast);
+        }
+        var down = forecast.ifDown();
+        var ifDown =
+                Phrase.of(
+                        switch (down.state()) {
+                            case LOST -> "plan.quorum.together.lost";
+                            case UNKNOWN -> "plan.quorum.together.unknown";
+                            case SAFE, NONE_TO_SPARE, STANDALONE -> "plan.quorum.together.down";
+                        },
+                        members,
+                        down.online(),
+                        down.voters());
+        var key = losesVoter(forecast) ? "plan.quorum.together.shrinks" : "plan.quorum.stays";
+        return remark(Phrase.of(key, now.online(), now.voters(), ifDown), leader, forecast);
+    }
+
+    private static Remark remark(Phrase verdict, String leader, QuorumForecast forecast) {
         var tone = tone(forecast);
         var mark = Phrase.verbatim(tone == Tone.OK ? "◆" : "▲");
         return new Remark(
-                tone,
-                new Phrase.Joined(" ", List.of(mark, verdict(member, forecast))),
-                leadership(member, forecast));
+                tone, new Phrase.Joined(" ", List.of(mark, verdict)), leadership(leader, forecast));
     }
 
     /// Returns a verdict without its note on the database leader, which may change at any time.
