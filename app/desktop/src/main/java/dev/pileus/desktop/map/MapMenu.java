@@ -1,5 +1,6 @@
 package dev.pileus.desktop.map;
 
+import java.util.Locale;
 import dev.pileus.desktop.actions.ActionMenu;
 import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.theme.Icons;
@@ -16,7 +17,7 @@ import javafx.scene.control.MenuItem;
 import javafx.scene.input.ContextMenuEvent;
 
 /// The context menus of the map: a member's or an instance's actions on its card, and on the free
-/// area of a lane, the actions that add a member and that maintain the lane's members.
+/// area of a lane, the actions that add a member and that evacuate, restore and maintain the lane's members.
 final class MapMenu {
     /// The ID of the window-wide action that adds a member. It cannot be told a failure domain, so
     /// a lane's context menu uses only its title and icon.
@@ -28,6 +29,21 @@ final class MapMenu {
     private final Messages messages;
     private final Actions actions;
     private final ContextMenu menu = new ContextMenu();
+
+    /// An action on all members of a failure domain or group.
+    private enum LaneAction {
+        EVACUATE("member.evacuate", "plan.lane.evacuate"),
+        RESTORE("member.restore", "plan.lane.restore"),
+        MAINTAIN(MapMenu.MAINTAIN, "rolling.start.lane");
+
+        private final String id;
+        private final String title;
+
+        LaneAction(String id, String title) {
+            this.id = id;
+            this.title = title;
+        }
+    }
 
     MapMenu(Messages messages, Actions actions) {
         this.messages = messages;
@@ -66,29 +82,25 @@ final class MapMenu {
                     open(place.map(MapLayout.Place::card), stage, event, selection);
                     if (place.isEmpty()) {
                         stage.laneAt(event.getX(), event.getY())
-                                .map(lane ->
-                                        Stream.of(adding(() -> add.accept(lane)), maintaining(lane))
-                                                .flatMap(Optional::stream)
-                                                .toList())
+                                .map(lane -> items(lane, add))
                                 .filter(items -> !items.isEmpty())
                                 .ifPresent(items -> show(items, stage, event));
                     }
                 });
         tray.addEventHandler(
                 ContextMenuEvent.CONTEXT_MENU_REQUESTED,
-                event ->
-                        open(
-                                tray.cards().stream()
-                                        .filter(card ->
-                                                card.localToScene(card.getLayoutBounds())
-                                                        .contains(
-                                                                event.getSceneX(),
-                                                                event.getSceneY()))
-                                        .findFirst()
-                                        .flatMap(TrayCard::content),
-                                tray,
-                                event,
-                                selection));
+                event -> {
+                    var card =
+                            tray.cards().stream()
+                                    .filter(shown ->
+                                            shown.localToScene(shown.getLayoutBounds())
+                                                    .contains(event.getSceneX(), event.getSceneY()))
+                                    .findFirst()
+                                    .flatMap(TrayCard::content);
+                    open(card, tray, event, selection);
+                    card.flatMap(clicked -> restoringDomain(clicked.home(), tray))
+                            .ifPresent(item -> menu.getItems().addFirst(item));
+                });
     }
 
     private void open(
@@ -115,6 +127,15 @@ final class MapMenu {
         }
     }
 
+    private List<MenuItem> items(MapLayout.Lane lane, Consumer<MapLayout.Lane> add) {
+        var cards = Stream.concat(lane.cards().stream(), lane.resting().stream()).toList();
+        return Stream.concat(
+                        Stream.of(adding(() -> add.accept(lane))),
+                        Stream.of(LaneAction.values()).map(action -> item(action, lane.name(), cards)))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
     private Optional<MenuItem> adding(Runnable add) {
         return actions.offeredFor(new Entity.Console()).stream()
                 .filter(action -> action.id().equals(ADD))
@@ -126,23 +147,33 @@ final class MapMenu {
                 });
     }
 
-    private Optional<MenuItem> maintaining(MapLayout.Lane lane) {
-        var members =
-                Stream.concat(lane.cards().stream(), lane.resting().stream())
-                        .<Entity>map(card -> new Entity.Member(card.member()));
+    /// Offers to restore a failure domain with several evacuated members, whose lane may be gone.
+    private Optional<MenuItem> restoringDomain(String domain, MaintenanceTray tray) {
+        var cards =
+                tray.cards().stream()
+                        .flatMap(card -> card.content().stream())
+                        .filter(card -> card.home().equals(domain))
+                        .toList();
+        return item(LaneAction.RESTORE, domain, cards).filter(_ -> cards.size() > 1);
+    }
+
+    /// Returns the item of an action on all these members; empty if it is not offered for them.
+    ///
+    /// @param name that of their failure domain or group
+    private Optional<MenuItem> item(LaneAction wanted, String name, List<CardContent> cards) {
+        var members = cards.stream().<Entity>map(card -> new Entity.Member(card.member()));
         return Entity.of(members.toList())
-                .filter(_ -> !lane.name().isEmpty())
+                .filter(_ -> !name.isEmpty())
                 .flatMap(entity ->
                         actions.offeredFor(entity).stream()
-                                .filter(action -> action.id().equals(MAINTAIN))
+                                .filter(action -> action.id().equals(wanted.id))
                                 .findFirst()
                                 .map(action -> {
                                     var item =
                                             new MenuItem(
-                                                    messages.text(
-                                                            "rolling.start.lane", lane.name()),
+                                                    messages.text(wanted.title, name),
                                                     Icons.of(action.icon()));
-                                    item.setId("menu-lane-maintain");
+                                    item.setId("menu-lane-" + wanted.name().toLowerCase(Locale.ROOT));
                                     item.setMnemonicParsing(false);
                                     item.setOnAction(_ -> actions.perform(action, entity));
                                     return item;

@@ -143,9 +143,12 @@ public final class ClusterMapActions implements MapActions {
         };
     }
 
-    /// Describes dropping several members. Only their failure domain or groups can be changed
-    /// together; other changes are reviewed one member at a time.
+    /// Describes dropping several members. They can be evacuated together, or get another failure
+    /// domain or group; a removal is reviewed one member at a time.
     private DragForecast forecast(List<Entity> members, DropTarget target) {
+        if (target instanceof DropTarget.Maintenance) {
+            return said(Phrase.of("plan.drop.several", Phrase.of("members.drop.several", members.size())));
+        }
         return target instanceof DropTarget.Lane lane
                 ? said(
                         new Phrase.Joined(
@@ -199,17 +202,18 @@ public final class ClusterMapActions implements MapActions {
                     arrange(members.stream().map(Entity::name).toList(), lane);
             case Entity.Several(var members) when target instanceof DropTarget.NewDomain ->
                     changes.toNewDomain(members.stream().map(Entity::name).toList());
+            case Entity.Several(var members) when target instanceof DropTarget.Maintenance ->
+                    maintenance.evacuate(members.stream().map(Entity::name).toList());
             default -> {
-                // Ignores an instance dropped anywhere but on a member, several members dropped
-                // anywhere but on a lane or a new failure domain, and entities that cannot be
-                // dragged.
+                // Ignores an instance dropped anywhere but on a member, several members dropped on
+                // the bin, and entities that cannot be dragged.
             }
         }
     }
 
     private void drop(String member, DropTarget target) {
         switch (target) {
-            case DropTarget.Maintenance() -> maintenance.evacuate(member);
+            case DropTarget.Maintenance() -> maintenance.evacuate(List.of(member));
             case DropTarget.Bin() -> changes.remove(member);
             case DropTarget.NewDomain() -> changes.toNewDomain(List.of(member));
             case DropTarget.Lane lane when rests(member) ->

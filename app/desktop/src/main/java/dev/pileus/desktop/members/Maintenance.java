@@ -1,5 +1,7 @@
 package dev.pileus.desktop.members;
 
+import java.util.List;
+import java.util.function.Function;
 import dev.pileus.desktop.activity.WorkTexts;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.change.Proposal;
@@ -35,32 +37,36 @@ public final class Maintenance {
         context.lifetime().atEnd(subscription::close);
     }
 
-    void evacuate(String member) {
+    void evacuate(List<String> members) {
         var modes =
                 EvacuationForecast.modesOf(context.image()).stream()
                         .map(mode ->
                                 new Proposal.Variant(
-                                        modeTitle(mode), new MemberRequest.Evacuate(member, mode)));
+                                        modeTitle(mode), MemberRequest.evacuation(members, mode, List.of())));
         context.plans()
                 .propose(
                         Proposal.of(modes.toList())
-                                .undoneBy(Phrase.of("plan.restore"), () -> restore(member)));
+                                .undoneBy(Phrase.of("plan.restore"), () -> restore(members)));
     }
 
-    void restore(String member) {
-        restore(member, "");
+    void restore(List<String> members) {
+        restore(mode -> MemberRequest.restore(members, mode));
     }
 
     /// Shows the plan for restoring an evacuated member, with a choice of restore modes.
     ///
     /// @param domain the member's new failure domain; empty to keep the current one
     void restore(String member, String domain) {
+        restore(mode -> new MemberRequest.Restore(member, mode, domain));
+    }
+
+    private void restore(Function<RestoreMode, MemberRequest> request) {
         var modes =
                 RestoreForecast.modesOf(context.image()).stream()
                         .map(mode ->
                                 new Proposal.Variant(
                                         modeTitle(mode),
-                                        new MemberRequest.Restore(member, mode, domain)));
+                                        request.apply(mode)));
         context.plans().propose(Proposal.of(modes.toList()));
     }
 

@@ -1,5 +1,6 @@
 package dev.pileus.desktop.members;
 
+import java.util.stream.Stream;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.actions.Actions;
@@ -28,6 +29,11 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 /// The actions on members, and the move of instances, for menus, the inspector, the command palette
 /// and keyboard shortcuts.
 public final class MemberActions {
+    private static final Predicate<MemberImage> RESTORABLE =
+            member -> member.condition().inMaintenance();
+    private static final Predicate<MemberImage> EVACUABLE =
+            RESTORABLE.negate().or(member -> member.condition() == MemberStatus.RESTORING);
+
     private final ShownCluster cluster;
     private final Maintenance maintenance;
     private final MemberChanges changes;
@@ -51,22 +57,20 @@ public final class MemberActions {
                                 "member.evacuate",
                                 Phrase.of("plan.do.evacuate"),
                                 MaterialDesignE.EXIT_RUN,
-                                members(member ->
-                                        !member.condition().inMaintenance()
-                                                || member.condition() == MemberStatus.RESTORING),
-                                entity -> maintenance.evacuate(entity.name()))
+                                entity -> selected(entity).anyMatch(EVACUABLE),
+                                entity -> maintenance.evacuate(named(entity)))
                         .on("E")
-                        .unless(entity -> conflict(entity).or(() -> silence(entity))),
+                        .unless(entity -> conflict(entity).or(() -> silence(entity, EVACUABLE))),
                 lifetime);
         actions.add(
                 Action.of(
                                 "member.restore",
                                 Phrase.of("plan.do.restore"),
                                 MaterialDesignR.RESTORE,
-                                members(member -> member.condition().inMaintenance()),
-                                entity -> maintenance.restore(entity.name()))
+                                entity -> selected(entity).anyMatch(RESTORABLE),
+                                entity -> maintenance.restore(named(entity)))
                         .on("R")
-                        .unless(entity -> conflict(entity).or(() -> silence(entity))),
+                        .unless(entity -> conflict(entity).or(() -> silence(entity, RESTORABLE))),
                 lifetime);
         actions.add(
                 Action.of(
@@ -120,14 +124,15 @@ public final class MemberActions {
                 lifetime);
     }
 
-    /// Returns why evacuate and restore are disabled: the member, which runs both itself, does not
-    /// answer.
-    private Optional<Phrase> silence(Subject entity) {
+    /// Returns why evacuate and restore are disabled: a member that they would change, and which
+    /// runs both itself, does not answer.
+    private Optional<Phrase> silence(Subject entity, Predicate<MemberImage> changed) {
         // Advises no start while the status proves nothing, as at the end of a repair.
         boolean unproven = Doubt.aboutHeartbeats(cluster.image().get()).isPresent();
         var key = unproven ? "members.listedOffline" : "plan.obstacle.offline";
-        return member(entity)
-                .filter(MemberImage::isSilent)
+        return selected(entity)
+                .filter(changed.and(MemberImage::isSilent))
+                .findFirst()
                 .map(member -> Phrase.of(key, member.name()));
     }
 
@@ -164,6 +169,10 @@ public final class MemberActions {
         return entity.all().stream().allMatch(one -> member(one).isPresent())
                 ? entity.all().stream().map(Subject::name).toList()
                 : List.of();
+    }
+
+    private Stream<MemberImage> selected(Subject entity) {
+        return named(entity).stream().flatMap(name -> cluster.image().get().member(name).stream());
     }
 
     private List<InstanceKey> instances(Subject entity) {
