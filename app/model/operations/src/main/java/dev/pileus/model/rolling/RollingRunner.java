@@ -134,7 +134,7 @@ public final class RollingRunner implements RollingControl {
     ///
     /// @param production whether the administrator has confirmed that a production cluster is meant
     /// @throws RefusedException if the plan has obstacles, the connection's read-only or production
-    ///   mark forbids it, or another run has not ended
+    ///   mark forbids it, another run has not ended, or a job of another console has come first
     @Override
     public synchronized void start(RollingPlan plan, boolean production) {
         if (!plan.canStart()) {
@@ -168,6 +168,12 @@ public final class RollingRunner implements RollingControl {
                 lost.remarks().forEach(draft::note);
             });
             throw lost;
+        }
+        var refusal = CompetingWork.refusal(cluster, plan.baseline(), CompetingWork.GIVING_WAY);
+        if (refusal.isPresent()) {
+            journal.save(draft -> draft.note(refusal.get()));
+            context.end(RunState.Status.STOPPED);
+            throw new RefusedException(List.of(refusal.get()));
         }
     }
 
