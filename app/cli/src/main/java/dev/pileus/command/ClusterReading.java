@@ -1,6 +1,5 @@
 package dev.pileus.command;
 
-import dev.pileus.model.cluster.Subject;
 import dev.pileus.base.Retry;
 import dev.pileus.model.backup.job.BackupStatus;
 import dev.pileus.model.change.PlanFacts;
@@ -8,6 +7,7 @@ import dev.pileus.model.change.PlanRequest;
 import dev.pileus.model.change.Planner;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Link;
+import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.cluster.live.FreshImage;
 import dev.pileus.model.cluster.state.HiddenOutages;

@@ -1,6 +1,5 @@
 package dev.pileus.command;
 
-import java.util.LinkedHashSet;
 import dev.pileus.api.Project;
 import dev.pileus.model.balance.BalanceLimits;
 import dev.pileus.model.balance.Balancer;
@@ -22,6 +21,7 @@ import dev.pileus.model.rolling.report.RunWords;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -110,7 +110,8 @@ final class PlanCommand {
             return MemberRequest.evacuation(members, mode, keys);
         }
 
-        private static InstanceKey resident(String typed, List<String> members, ClusterImage image) {
+        private static InstanceKey resident(
+                String typed, List<String> members, ClusterImage image) {
             var parts = typed.split("/", 2);
             var key =
                     parts.length == 2
@@ -118,7 +119,10 @@ final class PlanCommand {
                             : new InstanceKey(Project.DEFAULT, typed);
             if (image.instance(key).filter(found -> members.contains(found.location())).isEmpty()) {
                 throw new CommandFailure(
-                        Phrase.of("command.plan.notOnMember", key.title(), String.join(", ", members)));
+                        Phrase.of(
+                                "command.plan.notOnMember",
+                                key.title(),
+                                String.join(", ", members)));
             }
             return key;
         }

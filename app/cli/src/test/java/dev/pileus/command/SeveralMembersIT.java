@@ -2,7 +2,6 @@ package dev.pileus.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.function.Consumer;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.client.ClientSettings;
@@ -22,6 +21,7 @@ import dev.pileus.testkit.RealPileus;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,17 +46,18 @@ class SeveralMembersIT {
     @Test
     @RealLxd
     void onLxd() throws IOException {
-        maintain(LxdCluster::start, _ -> {});
+        maintain(LxdCluster::start, SeveralMembersIT::refusesWrongArguments);
     }
 
     @Test
     @RealPileus
     void onPileus() throws IOException {
-        maintain(PileusCluster::start, _ -> {});
+        maintain(PileusCluster::start, SeveralMembersIT::stopsAtAReplicaThatIsNotReady);
     }
 
     /// Runs `first` while all members are online, and the common part while `m4` is offline.
-    private void maintain(Function<ClusterOptions, RealCluster> start, Consumer<JoinSite> first) throws IOException {
+    private void maintain(Function<ClusterOptions, RealCluster> start, Consumer<JoinSite> first)
+            throws IOException {
         var socket = home.resolve("socket");
         try (var cluster = start.apply(CLUSTER);
                 var proxy = new GateProxy(socket, cluster.socket("m1"))) {
@@ -85,6 +86,36 @@ class SeveralMembersIT {
         assertThat(instances(site)).containsExactly(AT_HOME);
     }
 
+    /// The file in `/dev` that makes `web-1` ready does not outlive its restart.
+    private static void stopsAtAReplicaThatIsNotReady(JoinSite site) {
+        var key = "user.pileus.readiness.";
+        site.client("exec web-1 -- busybox touch /dev/ready");
+        site.cluster()
+                .client(
+                        "config",
+                        "set",
+                        "web-1",
+                        key + "command=test -e /dev/ready",
+                        key + "timeout=8");
+
+        site.plan(0, "evacuate m2 m3");
+        assertThat(site.apply(1)).contains("The evacuation of m3 did not start.", "web-1");
+        assertThat(instances(site))
+                .containsExactly("pinned,RUNNING,m3", "web-1,RUNNING,m1", "web-2,RUNNING,m3");
+
+        site.client("config unset web-1 " + key + "command");
+        assertThat(site.plan(0, "restore m2 m3")).contains("m3 is not evacuated");
+        site.apply(0);
+    }
+
+    private static void refusesWrongArguments(JoinSite site) {
+        assertThat(site.plan(CommandFailure.USAGE, "evacuate"))
+                .contains("Name at least one member");
+        assertThat(site.plan(CommandFailure.USAGE, "restore --domain moon"))
+                .contains("domain moon");
+        assertThat(site.plan(CommandFailure.FAILED, "evacuate m2 m9")).contains("no member m9");
+    }
+
     private static void namesTheFailedMemberAndDoesTheRest(
             JoinSite site, GateProxy proxy, Path socket) {
         assertThat(site.plan(0, "evacuate --domain rack-a --connect unix:" + socket))
@@ -98,7 +129,9 @@ class SeveralMembersIT {
         firstRequest.pass();
 
         assertThat(applied.join()).contains("m2 is evacuated.", "Left to do: m3.");
-        assertThat(records).map(work -> work.claim().members()).containsExactly(List.of("m2", "m3"));
+        assertThat(records)
+                .map(work -> work.claim().members())
+                .containsExactly(List.of("m2", "m3"));
         assertThat(halfway).contains("web-1,RUNNING,m1", "web-2,RUNNING,m3");
         assertThat(records(site.cluster())).isEmpty();
         assertThat(evacuated(site)).containsExactly("m2");

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Evacuates a failure domain from the menu of its lane, and restores it from that of a card in the tray.
+/// Evacuates a failure domain from the menu of its lane, and restores it from that of a card in the
+/// tray.
 @RealPileus
 @RealContainers
 @ExtendWith(Desktop.class)

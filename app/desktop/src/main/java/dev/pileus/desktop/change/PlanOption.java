@@ -50,7 +50,10 @@ record PlanOption(
             return switch (request) {
                 case SettingsRequest(var changes) ->
                         changes.stream().anyMatch(one -> one.key().equals(ScriptletSetup.KEY));
-                case MemberRequest.Evacuate _, MemberRequest.EvacuateSeveral _, MemberRequest.Remove _, InstanceRequest.Move _ ->
+                case MemberRequest.Evacuate _,
+                        MemberRequest.EvacuateSeveral _,
+                        MemberRequest.Remove _,
+                        InstanceRequest.Move _ ->
                         ScriptletSetup.saved(image).isSet();
                 default -> false;
             };

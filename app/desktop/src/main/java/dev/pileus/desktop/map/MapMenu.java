@@ -1,12 +1,12 @@
 package dev.pileus.desktop.map;
 
-import java.util.Locale;
 import dev.pileus.desktop.actions.ActionMenu;
 import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.theme.Icons;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.text.Messages;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -17,7 +17,8 @@ import javafx.scene.control.MenuItem;
 import javafx.scene.input.ContextMenuEvent;
 
 /// The context menus of the map: a member's or an instance's actions on its card, and on the free
-/// area of a lane, the actions that add a member and that evacuate, restore and maintain the lane's members.
+/// area of a lane, the actions that add a member and that evacuate, restore and maintain the lane's
+/// members.
 final class MapMenu {
     /// The ID of the window-wide action that adds a member. It cannot be told a failure domain, so
     /// a lane's context menu uses only its title and icon.
@@ -131,7 +132,8 @@ final class MapMenu {
         var cards = Stream.concat(lane.cards().stream(), lane.resting().stream()).toList();
         return Stream.concat(
                         Stream.of(adding(() -> add.accept(lane))),
-                        Stream.of(LaneAction.values()).map(action -> item(action, lane.name(), cards)))
+                        Stream.of(LaneAction.values())
+                                .map(action -> item(action, lane.name(), cards)))
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -173,7 +175,8 @@ final class MapMenu {
                                             new MenuItem(
                                                     messages.text(wanted.title, name),
                                                     Icons.of(action.icon()));
-                                    item.setId("menu-lane-" + wanted.name().toLowerCase(Locale.ROOT));
+                                    item.setId(
+                                            "menu-lane-" + wanted.name().toLowerCase(Locale.ROOT));
                                     item.setMnemonicParsing(false);
                                     item.setOnAction(_ -> actions.perform(action, entity));
                                     return item;

@@ -147,7 +147,10 @@ public final class ClusterMapActions implements MapActions {
     /// domain or group; a removal is reviewed one member at a time.
     private DragForecast forecast(List<Entity> members, DropTarget target) {
         if (target instanceof DropTarget.Maintenance) {
-            return said(Phrase.of("plan.drop.several", Phrase.of("members.drop.several", members.size())));
+            return said(
+                    Phrase.of(
+                            "plan.drop.several",
+                            Phrase.of("members.drop.several", members.size())));
         }
         return target instanceof DropTarget.Lane lane
                 ? said(

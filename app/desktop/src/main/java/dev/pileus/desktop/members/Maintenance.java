@@ -1,7 +1,5 @@
 package dev.pileus.desktop.members;
 
-import java.util.List;
-import java.util.function.Function;
 import dev.pileus.desktop.activity.WorkTexts;
 import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.change.Proposal;
@@ -20,9 +18,11 @@ import dev.pileus.model.forecast.status.InstanceTexts;
 import dev.pileus.model.members.MemberRequest;
 import dev.pileus.model.text.Phrase;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// Evacuates and restores members. For the FX thread.
@@ -42,7 +42,8 @@ public final class Maintenance {
                 EvacuationForecast.modesOf(context.image()).stream()
                         .map(mode ->
                                 new Proposal.Variant(
-                                        modeTitle(mode), MemberRequest.evacuation(members, mode, List.of())));
+                                        modeTitle(mode),
+                                        MemberRequest.evacuation(members, mode, List.of())));
         context.plans()
                 .propose(
                         Proposal.of(modes.toList())
@@ -63,10 +64,7 @@ public final class Maintenance {
     private void restore(Function<RestoreMode, MemberRequest> request) {
         var modes =
                 RestoreForecast.modesOf(context.image()).stream()
-                        .map(mode ->
-                                new Proposal.Variant(
-                                        modeTitle(mode),
-                                        request.apply(mode)));
+                        .map(mode -> new Proposal.Variant(modeTitle(mode), request.apply(mode)));
         context.plans().propose(Proposal.of(modes.toList()));
     }
 

@@ -1,6 +1,5 @@
 package dev.pileus.desktop.members;
 
-import java.util.stream.Stream;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.actions.Actions;
@@ -19,6 +18,7 @@ import dev.pileus.model.text.Remark;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignE;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;

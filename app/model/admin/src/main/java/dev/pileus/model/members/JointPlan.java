@@ -1,6 +1,5 @@
 package dev.pileus.model.members;
 
-import dev.pileus.model.change.expected.ExpectedMaintenance;
 import dev.pileus.client.ClientException;
 import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.Effect;
@@ -12,6 +11,7 @@ import dev.pileus.model.change.PlanSheet.State;
 import dev.pileus.model.change.PlannedChange;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
+import dev.pileus.model.change.expected.ExpectedMaintenance;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.work.WorkClaim;

@@ -1,6 +1,5 @@
 package dev.pileus.model.members;
 
-import java.util.function.Function;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.pileus.model.change.Footprint;
 import dev.pileus.model.change.Need;
@@ -32,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// A change of cluster members.

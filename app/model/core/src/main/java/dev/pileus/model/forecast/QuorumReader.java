@@ -1,6 +1,5 @@
 package dev.pileus.model.forecast;
 
-import java.util.List;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.cluster.MemberImage;
@@ -9,6 +8,7 @@ import dev.pileus.model.cluster.Trouble;
 import dev.pileus.model.forecast.Quorum.QuorumForecast;
 import dev.pileus.model.forecast.Quorum.QuorumForecast.Leadership;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 

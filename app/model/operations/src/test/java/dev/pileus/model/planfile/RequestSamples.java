@@ -1,9 +1,6 @@
 package dev.pileus.model.planfile;
 
 import dev.pileus.api.Instance;
-import dev.pileus.model.members.MemberRequest;
-import dev.pileus.model.forecast.EvacuationMode;
-import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.api.yaml.YamlReader;
 import dev.pileus.model.backup.restore.BackupLocation;
 import dev.pileus.model.balance.moves.BalanceRequest;
@@ -16,13 +13,16 @@ import dev.pileus.model.cluster.work.WorkClaim;
 import dev.pileus.model.cluster.work.WorkRecord;
 import dev.pileus.model.cluster.work.WorkRecords;
 import dev.pileus.model.connections.ConnectionBook;
+import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.forecast.Guest;
+import dev.pileus.model.forecast.RestoreMode;
 import dev.pileus.model.forecast.move.MoveMark;
 import dev.pileus.model.instances.apart.ApartRequest;
 import dev.pileus.model.instances.forms.TagRequest;
 import dev.pileus.model.instances.mover.FinishMoveRequest;
 import dev.pileus.model.join.JoinScene;
 import dev.pileus.model.join.MembershipRequest;
+import dev.pileus.model.members.MemberRequest;
 import dev.pileus.model.members.ReleaseWorkRequest;
 import dev.pileus.model.repair.certificates.ClusterCertificateRequest;
 import dev.pileus.model.settings.certificates.AcmeChange;

@@ -1,7 +1,5 @@
 package dev.pileus.model.members.maintenance;
 
-import dev.pileus.model.forecast.placement.LeavingMembers;
-import dev.pileus.model.forecast.Quorum.QuorumForecast;
 import dev.pileus.api.Instance;
 import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.Effect;
@@ -10,6 +8,7 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.definitions.RsyncLosses;
 import dev.pileus.model.forecast.Destination;
+import dev.pileus.model.forecast.Quorum.QuorumForecast;
 import dev.pileus.model.forecast.Reason;
 import dev.pileus.model.forecast.UserImpact;
 import dev.pileus.model.forecast.maintenance.Caution;
@@ -20,6 +19,7 @@ import dev.pileus.model.forecast.maintenance.ReplicaStops;
 import dev.pileus.model.forecast.maintenance.RestoreForecast;
 import dev.pileus.model.forecast.placement.EligibleMembers;
 import dev.pileus.model.forecast.placement.InstancePrediction;
+import dev.pileus.model.forecast.placement.LeavingMembers;
 import dev.pileus.model.forecast.start.ArrivalMode;
 import dev.pileus.model.forecast.start.Hazard;
 import dev.pileus.model.forecast.start.StartForecast;

@@ -1,6 +1,5 @@
 package dev.pileus.model.forecast.maintenance;
 
-import dev.pileus.model.forecast.placement.LeavingMembers;
 import dev.pileus.api.Flags;
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
@@ -17,6 +16,7 @@ import dev.pileus.model.forecast.VoterGuard;
 import dev.pileus.model.forecast.maintenance.Caution.Refusal;
 import dev.pileus.model.forecast.placement.ActionRule;
 import dev.pileus.model.forecast.placement.ActionRule.EvacuationAction;
+import dev.pileus.model.forecast.placement.LeavingMembers;
 import dev.pileus.model.forecast.placement.ScriptletResult;
 import dev.pileus.model.forecast.placement.ScriptletVerdict;
 import dev.pileus.model.forecast.placement.Uncertainty;

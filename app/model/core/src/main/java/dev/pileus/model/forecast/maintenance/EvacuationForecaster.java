@@ -1,6 +1,5 @@
 package dev.pileus.model.forecast.maintenance;
 
-import dev.pileus.model.forecast.placement.LeavingMembers;
 import dev.pileus.api.Instance;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
@@ -17,6 +16,7 @@ import dev.pileus.model.forecast.StockCommands;
 import dev.pileus.model.forecast.UserImpact;
 import dev.pileus.model.forecast.move.PlannedMove;
 import dev.pileus.model.forecast.placement.ActionRule.EvacuationAction;
+import dev.pileus.model.forecast.placement.LeavingMembers;
 import dev.pileus.model.forecast.placement.ScriptedPlacement;
 import dev.pileus.model.forecast.placement.ScriptletSession;
 import dev.pileus.model.forecast.placement.ScriptletSetup;

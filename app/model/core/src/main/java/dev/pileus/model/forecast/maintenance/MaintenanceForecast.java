@@ -1,10 +1,10 @@
 package dev.pileus.model.forecast.maintenance;
 
-import dev.pileus.model.forecast.Quorum.MemberCount;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.state.ShutdownLimit;
 import dev.pileus.model.cluster.work.WorkClaim;
+import dev.pileus.model.forecast.Quorum.MemberCount;
 import dev.pileus.model.forecast.move.PlannedMove;
 import dev.pileus.model.forecast.start.StartRisk;
 import java.util.List;

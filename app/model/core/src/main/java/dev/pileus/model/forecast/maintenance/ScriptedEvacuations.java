@@ -1,12 +1,12 @@
 package dev.pileus.model.forecast.maintenance;
 
-import dev.pileus.model.forecast.placement.LeavingMembers;
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.api.Operation;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.MemberReport;
+import dev.pileus.model.forecast.placement.LeavingMembers;
 import dev.pileus.model.forecast.placement.PlacementForecast;
 import java.lang.ref.SoftReference;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package dev.pileus.model.forecast.start;
 
-import dev.pileus.model.cluster.MemberImage.MemberLoad;
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberState;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.MemberImage.MemberLoad;
 import dev.pileus.model.cluster.state.MeasuredUsage;
 import dev.pileus.model.forecast.start.Arrival.Device;
 import dev.pileus.model.forecast.start.StartRisk.Cause;

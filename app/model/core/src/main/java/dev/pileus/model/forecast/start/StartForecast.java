@@ -1,9 +1,9 @@
 package dev.pileus.model.forecast.start;
 
-import dev.pileus.model.cluster.MemberImage.MemberLoad;
 import dev.pileus.api.Instance;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
+import dev.pileus.model.cluster.MemberImage.MemberLoad;
 import dev.pileus.model.cluster.state.Availability;
 import dev.pileus.model.cluster.state.MemberCertificates;
 import dev.pileus.model.cluster.ties.AttachedVolume;
