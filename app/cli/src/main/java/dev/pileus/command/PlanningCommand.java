@@ -16,7 +16,7 @@ abstract class PlanningCommand extends ConsoleCommand {
     /// @throws CommandFailure if they name a member or instance that does not exist
     abstract PlanRequest request(ConnectedCluster cluster, ClusterImage image);
 
-    /// Runs before the cluster is opened; does nothing by default.
+    /// Runs before the cluster is opened, as to check the arguments; does nothing by default.
     void prepare(ConnectOptions options, Invocation invocation) {}
 
     @Override

@@ -18,9 +18,11 @@ import dev.pileus.model.forecast.status.InstanceTexts;
 import dev.pileus.model.members.MemberRequest;
 import dev.pileus.model.text.Phrase;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// Evacuates and restores members. For the FX thread.
@@ -35,32 +37,34 @@ public final class Maintenance {
         context.lifetime().atEnd(subscription::close);
     }
 
-    void evacuate(String member) {
+    void evacuate(List<String> members) {
         var modes =
                 EvacuationForecast.modesOf(context.image()).stream()
                         .map(mode ->
                                 new Proposal.Variant(
-                                        modeTitle(mode), new MemberRequest.Evacuate(member, mode)));
+                                        modeTitle(mode),
+                                        MemberRequest.evacuation(members, mode, List.of())));
         context.plans()
                 .propose(
                         Proposal.of(modes.toList())
-                                .undoneBy(Phrase.of("plan.restore"), () -> restore(member)));
+                                .undoneBy(Phrase.of("plan.restore"), () -> restore(members)));
     }
 
-    void restore(String member) {
-        restore(member, "");
+    void restore(List<String> members) {
+        restore(mode -> MemberRequest.restore(members, mode));
     }
 
     /// Shows the plan for restoring an evacuated member, with a choice of restore modes.
     ///
     /// @param domain the member's new failure domain; empty to keep the current one
     void restore(String member, String domain) {
+        restore(mode -> new MemberRequest.Restore(member, mode, domain));
+    }
+
+    private void restore(Function<RestoreMode, MemberRequest> request) {
         var modes =
                 RestoreForecast.modesOf(context.image()).stream()
-                        .map(mode ->
-                                new Proposal.Variant(
-                                        modeTitle(mode),
-                                        new MemberRequest.Restore(member, mode, domain)));
+                        .map(mode -> new Proposal.Variant(modeTitle(mode), request.apply(mode)));
         context.plans().propose(Proposal.of(modes.toList()));
     }
 

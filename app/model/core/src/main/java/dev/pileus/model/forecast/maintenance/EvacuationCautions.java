@@ -16,6 +16,7 @@ import dev.pileus.model.forecast.VoterGuard;
 import dev.pileus.model.forecast.maintenance.Caution.Refusal;
 import dev.pileus.model.forecast.placement.ActionRule;
 import dev.pileus.model.forecast.placement.ActionRule.EvacuationAction;
+import dev.pileus.model.forecast.placement.LeavingMembers;
 import dev.pileus.model.forecast.placement.ScriptletResult;
 import dev.pileus.model.forecast.placement.ScriptletVerdict;
 import dev.pileus.model.forecast.placement.Uncertainty;
@@ -206,8 +207,12 @@ final class EvacuationCautions {
         return inputs.image();
     }
 
+    /// Returns the members that the plan does not evacuate.
     private Stream<MemberImage> others() {
-        return image().members().stream().filter(other -> !other.name().equals(inputs.member()));
+        var leaving = LeavingMembers.in(image());
+        return image().members().stream()
+                .filter(other ->
+                        !other.name().equals(inputs.member()) && !leaving.includes(other.name()));
     }
 
     private List<InstanceKey> meanwhile(UserImpact meanwhile) {

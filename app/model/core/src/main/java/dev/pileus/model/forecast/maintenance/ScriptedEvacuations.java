@@ -6,6 +6,7 @@ import dev.pileus.api.Operation;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.MemberReport;
+import dev.pileus.model.forecast.placement.LeavingMembers;
 import dev.pileus.model.forecast.placement.PlacementForecast;
 import java.lang.ref.SoftReference;
 import java.time.Duration;
@@ -78,6 +79,7 @@ final class ScriptedEvacuations {
                 forecaster.mode(),
                 forecaster.scriptlet(),
                 forecaster.scriptedAtOnce(),
+                LeavingMembers.in(image),
                 image.pending(),
                 image.unread(),
                 image.isRestricted(),

@@ -4,6 +4,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.MemberState;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
+import dev.pileus.model.cluster.MemberImage.MemberLoad;
 import dev.pileus.model.cluster.state.MeasuredUsage;
 import dev.pileus.model.forecast.start.Arrival.Device;
 import dev.pileus.model.forecast.start.StartRisk.Cause;
@@ -77,6 +78,16 @@ final class PoolRoomCheck implements StartCheck {
                     reserved.merge(route.to(), size(arrival.instance(), route), Long::sum);
                     sent.merge(route, measured(arrival.instance()) > 0 ? 0 : 1, Integer::sum);
                 });
+    }
+
+    @Override
+    public MemberLoad afterArrivals(String member, MemberLoad load) {
+        var pools = new HashMap<>(load.pools());
+        pools.replaceAll((pool, usage) ->
+                new MemberState.Usage(
+                        usage.used() + reserved.getOrDefault(new Place(member, pool), 0L),
+                        usage.total()));
+        return load.using(load.memoryUsed(), pools);
     }
 
     private Optional<Route> route(Arrival arrival) {
