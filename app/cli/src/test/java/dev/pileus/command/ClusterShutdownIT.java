@@ -16,9 +16,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -136,7 +136,8 @@ class ClusterShutdownIT {
 
     private static Process start(InProcessCommand console, Path plan, Path log) throws IOException {
         var words = List.of("apply", plan.toString(), "--yes", "--acknowledge", "--again");
-        return SeparateCommand.start(console.directory().getParent(), log, words);
+        return SeparateCommand.start(
+                Objects.requireNonNull(console.directory().getParent()), log, words);
     }
 
     private static Result diagnose(InProcessCommand console, SeparateHosts hosts) {
@@ -274,16 +275,12 @@ class ClusterShutdownIT {
                         List.of("plan"),
                         List.of(job),
                         List.of("--connect=" + address(hosts), "-o", file.toString()));
-        System.out.println(
-                succeeded(console.run(words.flatMap(List::stream).toArray(String[]::new))).out());
+        succeeded(console.run(words.flatMap(List::stream).toArray(String[]::new)));
         return file;
     }
 
     private static Result apply(InProcessCommand console, Path plan) {
-        var result =
-                console.run("apply", plan.toString(), "--yes", "--acknowledge", "--reason=new UPS");
-        System.out.println(LocalTime.now() + result.out());
-        return result;
+        return console.run("apply", plan.toString(), "--yes", "--acknowledge", "--reason=new UPS");
     }
 
     private static Result succeeded(Result result) {

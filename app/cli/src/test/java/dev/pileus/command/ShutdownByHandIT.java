@@ -11,6 +11,7 @@ import dev.pileus.api.Profile;
 import dev.pileus.client.ClientSettings;
 import dev.pileus.client.ServerClient;
 import dev.pileus.command.InProcessCommand.Result;
+import dev.pileus.model.cluster.state.OperationKind;
 import dev.pileus.model.cluster.work.ShutdownRecord;
 import dev.pileus.testkit.ClusterOptions;
 import dev.pileus.testkit.Incus6Cluster;
@@ -23,6 +24,7 @@ import dev.pileus.testkit.RealIncus;
 import dev.pileus.testkit.RealIncus6;
 import dev.pileus.testkit.RealLxd;
 import dev.pileus.testkit.RealPileus;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -61,6 +63,43 @@ class ShutdownByHandIT {
     @RealPileus
     void onPileus() {
         leavesWhatItFound(PileusCluster::start);
+    }
+
+    @Test
+    @RealIncus
+    void aStartupWaitsForAGuestThatAKilledShutdownIsStillStopping() throws Exception {
+        try (var cluster = IncusCluster.start(ClusterOptions.size(2));
+                var server = ServerClient.open(ClientSettings.unix(cluster.socket("m1")))) {
+            cluster.client("init", RealCluster.IMAGE, "web", "--target=m2");
+            var init =
+                    Files.writeString(
+                            directory.resolve("init"),
+                            "#!/bin/sh\ntrap 'sleep 15; exit 0' PWR\nwhile :; do sleep 1 & wait; done\n");
+            cluster.client("file", "push", init.toString(), "web/sbin/init", "--mode=0755");
+            cluster.client("start", "web");
+            SavedClusters.awaitBoot(cluster);
+            var file = directory.resolve("down").toString();
+            assertThat(console().run("plan", "shutdown", connect(cluster), "-o", file).status())
+                    .isZero();
+            var down =
+                    SeparateCommand.start(
+                            directory, directory.resolve("log"), List.of("apply", file, "--yes"));
+            try {
+                await("the stop").atMost(Duration.ofMinutes(2)).until(() -> isStopping(server));
+            } finally {
+                down.destroyForcibly().waitFor();
+            }
+
+            var up = run(cluster, "startup");
+
+            assertThat(up.status()).as("%s", up).isZero();
+            assertThat(isStopping(server)).isFalse();
+            assertThat(SavedClusters.instance(cluster, "web").isRunning()).isTrue();
+        }
+    }
+
+    private static boolean isStopping(ServerClient server) {
+        return server.operations().list().stream().anyMatch(OperationKind.STOPPING::isRunning);
     }
 
     private void leavesWhatItFound(Function<ClusterOptions, RealCluster> start) {

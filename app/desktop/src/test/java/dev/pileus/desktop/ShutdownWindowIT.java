@@ -51,7 +51,7 @@ class ShutdownWindowIT {
 
             MEMBERS.forEach(cluster::killDaemon);
             window.awaitClickable("#outage-others");
-            window.awaitSaid("It answers again with 2 of m1, m2, m3");
+            window.awaitSaid("once the daemons of 2 of m1, m2, m3 run");
             window.photograph("shutdown-off");
             window.click("#outage-others");
             window.awaitClickable("#diagnosis-of-m3");

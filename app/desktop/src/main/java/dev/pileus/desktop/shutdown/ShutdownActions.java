@@ -5,6 +5,7 @@ import dev.pileus.desktop.change.Proposal;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.map.MapView;
 import dev.pileus.model.change.Right;
+import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.UnreadPart;
 import dev.pileus.model.cluster.work.ShutdownRecord;
@@ -46,25 +47,28 @@ public record ShutdownActions(ClusterContext context) {
                                 _ -> start())
                         .needs(Right.ADMINISTER));
         map.showAbove(new ShutdownBanner(context));
-        context.lifetime()
-                .follow(
-                        context.cluster()
-                                .image()
-                                .map(image ->
-                                        Optional.of(image)
-                                                .filter(one ->
-                                                        one.isCurrent(UnreadPart.Part.PROFILES))
-                                                .map(WorkRecords::shutdownIn)),
-                        read -> read.ifPresent(this::note));
+        context.lifetime().follow(context.cluster().image().map(Seen::in), this::note);
+    }
+
+    /// What an image says of a shutdown, so that only a change of that reaches the file.
+    private record Seen(boolean current, Optional<ShutdownRecord> shutdown) {
+        static Seen in(ClusterImage image) {
+            return new Seen(
+                    image.isCurrent(UnreadPart.Part.PROFILES), WorkRecords.shutdownIn(image));
+        }
     }
 
     /// Lets this console explain the outage of a cluster that another one shuts down.
-    private void note(Optional<ShutdownRecord> shutdown) {
-        var directory = context.plans().sources().book().directory();
-        context.start(
-                "note a shutdown",
-                () -> ShutdownNote.in(directory, context.connection().lastCluster()).keep(shutdown),
-                context::report);
+    private void note(Seen seen) {
+        if (seen.current()) {
+            var directory = context.plans().sources().book().directory();
+            context.start(
+                    "note a shutdown",
+                    () ->
+                            ShutdownNote.in(directory, context.connection().lastCluster())
+                                    .keep(seen.shutdown()),
+                    context::report);
+        }
     }
 
     private void shutDown() {

@@ -40,6 +40,7 @@ public final class CertificateActions {
                                                 .propose(
                                                         new MemberCertificateRequest(
                                                                 member.name())))
+                        .in(Action.Section.MORE)
                         .needs(Right.ADMINISTER, _ -> new Entity.Console()));
     }
 

@@ -5,6 +5,7 @@ import dev.pileus.base.Retry;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.change.Task;
+import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.hosts.services.CephFlags;
 import dev.pileus.model.hosts.services.HostInquiry;
@@ -30,6 +31,7 @@ final class CephSteps {
                                 before.withNoout(Lists.plus(before.noout(), List.of(flag))));
                         ceph.set(flag, true);
                     }
+                    context.readBack().found(ResultFinding.holds());
                 } catch (HostInquiry.UnreachableException failed) {
                     context.readBack()
                             .note(
@@ -56,6 +58,7 @@ final class CephSteps {
                 context.share().accept(0);
                 try {
                     ceph.set(flag, false);
+                    context.readBack().found(ResultFinding.holds());
                     ledger.change(
                             before -> before.withNoout(Lists.minus(before.noout(), List.of(flag))));
                 } catch (HostInquiry.UnreachableException failed) {

@@ -7,6 +7,7 @@ import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.Task;
 import dev.pileus.model.change.power.InstanceStop;
+import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.state.ShutdownLimit;
 import dev.pileus.model.cluster.work.ShutdownRecord;
@@ -63,6 +64,7 @@ record InstanceStops(Site site, boolean force) implements Task {
             }
             stopAll(context, busy);
         }
+        context.readBack().found(ResultFinding.holds()); // by the last listing
     }
 
     private void stopAll(StepContext context, List<Instance> busy) {

@@ -6,6 +6,7 @@ import dev.pileus.base.Retry;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.cluster.work.ShutdownRecord;
+import dev.pileus.model.cluster.work.WorkRecord;
 import dev.pileus.model.cluster.work.WorkRecords;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
@@ -44,7 +45,18 @@ record Ledger(ServerApi server, ShutdownNote note) {
                             new Profile.NewProfile(
                                     ShutdownRecord.PROFILE, description, config, Map.of()));
         }
-        change(before -> change.apply(before.by(job)));
+        change(before -> change.apply(before.by(continuing(before, job))));
+    }
+
+    /// Keeps the time and the reason of a shutdown that is run again.
+    private static WorkRecord continuing(ShutdownRecord before, WorkRecord job) {
+        var earlier = before.work();
+        if (!before.holds() || earlier.claim().kind() != job.claim().kind()) {
+            return job;
+        }
+        var reason = job.reason().isEmpty() ? earlier.reason() : job.reason();
+        return new WorkRecord(
+                job.id(), job.claim(), job.console(), reason, earlier.since(), job.until());
     }
 
     /// Writes a change and reads it back, since the record is the only memory of what ran. Uses
@@ -67,6 +79,9 @@ record Ledger(ServerApi server, ShutdownNote note) {
 
     void delete() {
         server.profiles().delete(Project.DEFAULT, ShutdownRecord.PROFILE);
+        if (records().shutdown().isPresent()) {
+            throw failure("shutdown.record.unwritten");
+        }
         note.keep(Optional.empty());
     }
 

@@ -3,11 +3,11 @@ package dev.pileus.model.shutdown;
 import dev.pileus.api.ClusterMember;
 import dev.pileus.api.Instance;
 import dev.pileus.api.MemberStatus;
-import dev.pileus.api.Product;
 import dev.pileus.api.StatusCode;
 import dev.pileus.base.Retry;
 import dev.pileus.client.Timeouts;
 import dev.pileus.model.change.StepContext;
+import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Reads;
 import dev.pileus.model.cluster.server.Capabilities;
@@ -16,9 +16,11 @@ import dev.pileus.model.cluster.work.ShutdownRecord;
 import dev.pileus.model.forecast.EvacuationMode;
 import dev.pileus.model.instances.mover.InstanceWork;
 import dev.pileus.model.members.maintenance.DisplacedInstances;
+import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -76,11 +78,28 @@ record MemberStates(StepContext context) {
                 .list();
     }
 
-    /// Returns a batch for changing members, of which LXD 6.8 and later allow one at a time.
+    /// Returns a batch for changing the states of members.
     static Batch batch(StepContext context, int members) {
-        return context.server().server().get().product() == Product.LXD
-                ? new Batch(context, members, 1)
-                : new Batch(context, members);
+        return Capabilities.of(context.server().server().get()).cluster().maintainsMembersAtOnce()
+                ? new Batch(context, members)
+                : new Batch(context, members, 1);
+    }
+
+    /// Reads back whether members are in maintenance, as they should or should not be.
+    ResultFinding check(List<String> members, boolean inMaintenance) {
+        var wanted = Set.copyOf(members);
+        var wrong =
+                context.server().members().list().stream()
+                        .filter(one ->
+                                wanted.contains(one.serverName())
+                                        && one.condition().inMaintenance() != inMaintenance)
+                        .map(ClusterMember::serverName)
+                        .toList();
+        var key = inMaintenance ? "shutdown.failed.rest" : "shutdown.failed.wake";
+        return wrong.isEmpty()
+                ? ResultFinding.holds()
+                : ResultFinding.differs(
+                        Phrase.of(key, Lists.named(wrong), wrong.size()), Phrase.verbatim(""));
     }
 
     void evacuate(String member, Capabilities capabilities) {

@@ -8,6 +8,7 @@ import dev.pileus.client.Timeouts;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.Task;
+import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.cluster.live.PortProbe;
 import dev.pileus.model.cluster.work.ShutdownRecord;
 import dev.pileus.model.cluster.work.ShutdownRecord.Host;
@@ -31,13 +32,6 @@ import java.util.stream.Gatherers;
 /// A host counts as off once its member's address, which has responded to this computer, stays
 /// silent. systemd stops the daemon and the storage services before it takes the network down.
 record PowerOff(Site site) implements Task {
-    /// Leaves the order with systemd, so that it is confirmed, and outlives the login and a bastion
-    /// that is among the hosts. The last daemons of Incus and LXD retry their database for minutes
-    /// once the quorum is gone. They have nothing left to stop or to save, so they are killed.
-    private static final String ORDER =
-            "sync && systemd-run -p DefaultDependencies=no sh -c"
-                    + " 'sleep 3; systemctl poweroff && sleep 15 && pkill -KILL -x \"incusd|lxd\"'";
-
     private static final Timeouts PROBE =
             new Timeouts(Duration.ofSeconds(2), Duration.ofSeconds(2), Duration.ofSeconds(4));
     private static final int PROBES_AT_ONCE = 128;
@@ -103,7 +97,16 @@ record PowerOff(Site site) implements Task {
             doubts.add(instructions(firstLeft, lastLeft));
         }
         if (!doubtful.isEmpty()) {
-            doubts.add(Remark.caution("shutdown.unproven", Lists.named(doubtful), doubtful.size()));
+            var unproven = Phrase.of("shutdown.unproven", Lists.named(doubtful), doubtful.size());
+            boolean leftOut = !answers.containsAll(doubtful);
+            doubts.add(
+                    new Remark(
+                            Tone.CAUTION,
+                            unproven,
+                            leftOut ? Phrase.of("shutdown.silent.detail") : Phrase.verbatim("")));
+        }
+        if (doubts.isEmpty()) {
+            context.readBack().found(ResultFinding.holds());
         }
         return doubts;
     }
@@ -148,7 +151,10 @@ record PowerOff(Site site) implements Task {
         var batch = new Batch(context.part(0, 0.2), wave.size());
         for (boolean bastions : List.of(false, true)) {
             var group = wave.stream().filter(one -> site.isBastion(one) == bastions).toList();
-            batch.run(group, Host::name, one -> require(hosts.run(target(one), ORDER)));
+            batch.run(
+                    group,
+                    Host::name,
+                    one -> require(hosts.run(target(one), ShutdownRequest.POWER_OFF)));
             batch.require("shutdown.failed.off");
         }
         awaitSilence(context.part(0.2, 1), wave, Deadline.in(LIMIT));
@@ -220,10 +226,13 @@ record PowerOff(Site site) implements Task {
     private static Remark instructions(List<String> first, List<String> last) {
         var order =
                 first.isEmpty()
-                        ? Phrase.of("shutdown.byHand", ORDER, String.join(", ", last))
+                        ? Phrase.of(
+                                "shutdown.byHand",
+                                ShutdownRequest.POWER_OFF,
+                                String.join(", ", last))
                         : Phrase.of(
                                 "shutdown.byHand.inOrder",
-                                ORDER,
+                                ShutdownRequest.POWER_OFF,
                                 String.join(", ", first),
                                 String.join(", ", last));
         var on = Lists.plus(first, last);

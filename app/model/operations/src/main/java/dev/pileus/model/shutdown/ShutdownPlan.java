@@ -9,6 +9,7 @@ import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.PlannedChange.Progress;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.Task;
+import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
@@ -50,7 +51,7 @@ record ShutdownPlan(
         var image = facts.image();
         var site = facts.get(Site.NEED);
         var up = image.instances().stream().filter(Instance::isUp).toList();
-        var members = image.members().stream().filter(one -> !one.isSilent()).toList();
+        var members = image.members().stream().filter(MemberImage::answers).toList();
         return new ShutdownPlan(
                 steps(request, site, up, members, facts),
                 up.stream().map(ShutdownPlan::effect).toList(),
@@ -103,7 +104,7 @@ record ShutdownPlan(
         var cautions = new ArrayList<Remark>();
         var silent =
                 image.members().stream()
-                        .filter(MemberImage::isSilent)
+                        .filter(one -> !one.answers())
                         .map(MemberImage::name)
                         .toList();
         if (!silent.isEmpty()) {
@@ -203,6 +204,10 @@ record ShutdownPlan(
         if (doubts.isEmpty()) {
             return outcome;
         }
+        context.readBack()
+                .confirm()
+                .of(ResultFinding.Kind.NOTED)
+                .forEach(note -> doubts.add(note.remark()));
         doubts.add(
                 new Remark(
                         Tone.OK, Phrase.of("shutdown.prepared"), Phrase.of("shutdown.afterwards")));
@@ -232,6 +237,7 @@ record ShutdownPlan(
                     .open(before ->
                             InstanceStops.noting(MemberStates.noting(before, members), instances)
                                     .at(ShutdownRecord.Stage.STOPPING));
+            context.readBack().found(ResultFinding.holds()); // the ledger has read it back
         }
     }
 
@@ -253,6 +259,11 @@ record ShutdownPlan(
                     member -> states.evacuate(member.serverName(), Capabilities.of(server)));
             batch.require("shutdown.failed.rest");
             schedulers.resume();
+            context.readBack()
+                    .found(
+                            states.check(
+                                    members.stream().map(ClusterMember::serverName).toList(),
+                                    true));
         }
     }
 }

@@ -17,6 +17,14 @@ import java.util.List;
 /// @param force whether an instance that outlasts its time for a clean shutdown is stopped by force
 @JsonTypeName("cluster.shutdown")
 public record ShutdownRequest(boolean force) implements PlanRequest {
+    /// Powers a host off. Leaves the order with systemd, so that it is confirmed, and outlives the
+    /// login and a bastion that is among the hosts. The last daemons of Incus and LXD retry their
+    /// database for minutes once the quorum is gone. They have nothing left to stop or to save, so
+    /// they are killed.
+    public static final String POWER_OFF =
+            "sync && systemd-run -p DefaultDependencies=no sh -c"
+                    + " 'sleep 3; systemctl poweroff && sleep 15 && pkill -KILL -x \"incusd|lxd\"'";
+
     @Override
     public Subject subject() {
         return new Entity.Console();

@@ -8,11 +8,13 @@ import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
 import dev.pileus.model.change.Task;
+import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.Reads;
 import dev.pileus.model.cluster.UnreadPart;
+import dev.pileus.model.cluster.state.OperationKind;
 import dev.pileus.model.cluster.work.ShutdownRecord;
 import dev.pileus.model.cluster.work.WorkClaim;
 import dev.pileus.model.cluster.work.WorkRecords;
@@ -39,6 +41,8 @@ record StartupPlan(List<Step> steps, int instances, List<Remark> verdicts, List<
 
     /// The least time for storage and heartbeats, which lag behind a member's first answer.
     private static final Duration LEAST_PATIENCE = Duration.ofSeconds(30);
+
+    private static final Duration LONGEST_STOP = Duration.ofMinutes(10);
 
     static StartupPlan of(Duration wait, PlanFacts facts) {
         var image = facts.image();
@@ -149,6 +153,17 @@ record StartupPlan(List<Step> steps, int instances, List<Remark> verdicts, List<
                                 .accept(1 - (double) missing.size() / Math.max(1, wanted.size()));
                         return missing.isEmpty();
                     });
+            // An instance that a killed shutdown is still stopping would count as running.
+            if (!POLL.within(LONGEST_STOP)
+                    .until(() -> context.isStopped() || !isStopping(context))) {
+                throw new FailedException(Phrase.of("shutdown.stillStopping"));
+            }
+            context.readBack().found(ResultFinding.holds());
+        }
+
+        private static boolean isStopping(StepContext context) {
+            return context.server().operations().list().stream()
+                    .anyMatch(OperationKind.STOPPING::isRunning);
         }
     }
 
@@ -178,6 +193,7 @@ record StartupPlan(List<Step> steps, int instances, List<Remark> verdicts, List<
                     });
             var back = Lists.minus(members, batch.failed());
             ledger.change(before -> before.withMembers(Lists.minus(before.members(), back)));
+            context.readBack().found(states.check(back, false));
             batch.require("shutdown.failed.wake");
         }
 
@@ -207,6 +223,7 @@ record StartupPlan(List<Step> steps, int instances, List<Remark> verdicts, List<
                                         new InstanceWork(context)
                                                 .setEphemeral(InstanceKey.of(one), true));
                 ledger.delete();
+                context.readBack().found(ResultFinding.holds());
             } else {
                 throw new FailedException(left.remainder(), Phrase.of("shutdown.left.advice"));
             }

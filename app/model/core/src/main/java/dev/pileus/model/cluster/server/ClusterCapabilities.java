@@ -37,6 +37,12 @@ public final class ClusterCapabilities {
                 || (server.product() == Product.INCUS && server.has("backup_override_config"));
     }
 
+    /// Returns whether several members can be evacuated or restored at once, which LXD 6.8 and
+    /// later refuse. No extension announces that.
+    public boolean maintainsMembersAtOnce() {
+        return server.product() != Product.LXD;
+    }
+
     /// Returns whether a member in maintenance can get a database role, which LXD 6.9 prevents.
     public boolean promotesEvacuated() {
         return !server.has("clustering_evacuation_force");

@@ -3,6 +3,7 @@ package dev.pileus.model.health.checks;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.UnreadPart.Part;
 import dev.pileus.model.cluster.state.Origins;
+import dev.pileus.model.cluster.state.OwnWork;
 import dev.pileus.model.forecast.maintenance.LeftoverInstances;
 import dev.pileus.model.health.Remedy;
 import dev.pileus.model.health.Severity;
@@ -32,7 +33,8 @@ final class StrandedCheck implements HealthCheck {
         for (var leftovers : LeftoverInstances.of(run.image())) {
             var away = leftovers.away();
             var member = leftovers.member();
-            if (!away.isEmpty()) {
+            // A recorded evacuation moves the instances before the member's status changes.
+            if (!away.isEmpty() && OwnWork.of(run.image()).jobOn(member).isEmpty()) {
                 run.found(
                         Severity.WARNING,
                         member,

@@ -2,6 +2,7 @@ package dev.pileus.model.repair.causes;
 
 import dev.pileus.model.repair.evidence.ClusterEvidence;
 import dev.pileus.model.repair.evidence.MemberReading;
+import dev.pileus.model.shutdown.ShutdownRequest;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.time.Duration;
@@ -34,6 +35,7 @@ final class ShutDownCause implements OutageCause {
                                                 member.responds()
                                                         ? "diagnosis.evidence.hostOn"
                                                         : "diagnosis.evidence.hostOff"))
-                                .withTone(Tone.NEUTRAL));
+                                .withTone(Tone.NEUTRAL)
+                                .withCommand(member.responds() ? ShutdownRequest.POWER_OFF : ""));
     }
 }

@@ -20,6 +20,11 @@ public final class ClusterEvidence {
     private final List<MemberReading> witnesses;
     private final List<MemberReading> voters;
     private final boolean reachesMembers;
+
+    /// Whether the members show a certificate that this console refuses, so that they may well
+    /// work.
+    private final boolean isUnpinned;
+
     private final Optional<X509Certificate> certificate;
 
     /// Compares the readings.
@@ -39,6 +44,10 @@ public final class ClusterEvidence {
         voters = members.stream().filter(member -> member.member().isVoter()).toList();
         reachesMembers = members.stream().anyMatch(member -> member.port().responds());
         certificate = chooseCertificate(members, pin, at);
+        isUnpinned =
+                pin.isPresent()
+                        && certificate.isPresent()
+                        && !pin.equals(certificate.map(Fingerprint::of));
     }
 
     private static Optional<X509Certificate> chooseCertificate(
@@ -67,7 +76,7 @@ public final class ClusterEvidence {
 
     /// Returns the shutdown that keeps the cluster down, as far as this computer knows.
     public Optional<ShutdownRecord> shutdown() {
-        return roster.shutdown();
+        return roster.shutdown().filter(_ -> roster.hasLeader() || !isUnpinned);
     }
 
     public Roster roster() {

@@ -123,8 +123,10 @@ class MemberCertificateScriptTest {
     }
 
     private boolean killedAfter(int renames, String action, String argument) {
-        var dying = "mv() { command mv \"$@\"; [ $((done += 1)) -lt %d ] || exit 9; }; done=0\n";
-        return command(dying.formatted(renames), action, argument).run().exitCode() == 9;
+        var dying =
+                "mv() { command mv \"$@\"; [ $((done += 1)) -lt %d ] || exit 9; }; done=0\n"
+                        .formatted(renames);
+        return command(dying, action, argument).run().exitCode() == 9;
     }
 
     private String run(String action) {

@@ -41,7 +41,7 @@ import java.util.stream.Stream;
 public final class RenewalScene {
     public static final MemberCertificateRequest REQUEST = new MemberCertificateRequest("m2");
 
-    private static final Instant NOW = SamplePlans.CLOCK.instant();
+    private static final Instant NOW = Instant.parse("2026-11-20T15:42:10Z");
     static final X509Certificate VALID = issued(NOW);
     static final X509Certificate EXPIRED = issued(NOW.minus(Duration.ofDays(4000)));
 
