@@ -1,6 +1,7 @@
 package dev.pileus.desktop.inspector;
 
 import dev.pileus.api.MemberStatus;
+import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.actions.Actions;
 import dev.pileus.desktop.base.LatestTask;
 import dev.pileus.desktop.base.Lifetime;
@@ -124,7 +125,9 @@ final class MemberController {
         showFailure(member, image);
         // Replace takes the place of Edit, so that Remove keeps its button.
         offers.keepInMenu(action ->
-                Replacements.isOffered(image, member.name()) && action.id().equals("member.edit"));
+                action.section() == Action.Section.MORE
+                        || (Replacements.isOffered(image, member.name())
+                                && action.id().equals("member.edit")));
         offers.offer(new Entity.Member(member.name()));
         busy = !MemberOperations.unfinished(image, member.name()).isEmpty();
         withdrawOutdatedYes();
