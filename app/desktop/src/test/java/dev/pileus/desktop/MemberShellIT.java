@@ -34,6 +34,11 @@ class MemberShellIT {
             var quoted = new MemberShell("-F \"" + config + "\" root@127.0.0.1");
             assertThat(quoted.run("echo hello", "")).isEqualTo(new HostReply.Succeeded("hello"));
 
+            var personal =
+                    "RequestTTY force\nRemoteCommand sleep 600\nExitOnForwardFailure yes\nLocalForward 192.0.2.1:1 localhost:1\n";
+            Files.writeString(config, personal + Files.readString(config));
+            assertThat(quoted.run("cat", "input")).isEqualTo(new HostReply.Succeeded("input"));
+
             var stranger = new MemberShell(ssh.host().replace("root@", "nobody@"));
             var denied = (HostReply.NotConnected) stranger.run("true", "");
             assertThat(denied.output()).contains("Permission denied");

@@ -16,23 +16,21 @@ public final class SshCommand {
     static final Duration LOGIN_TIME = Duration.ofSeconds(30);
 
     /// Disables password prompts, which cannot be answered, and aborts after 15 s without a
-    /// response from the host.
+    /// response from the host. Overrides the options that are meant for a person's login.
     private static final List<String> UNATTENDED =
             List.of(
                     "BatchMode=yes",
                     "ConnectTimeout=10",
                     "ServerAliveInterval=5",
-                    "ServerAliveCountMax=3");
-
-    private static final List<String> TUNNEL_OPTIONS =
-            List.of(
+                    "ServerAliveCountMax=3",
                     "ClearAllForwardings=yes",
-                    "ControlPersist=no",
-                    "ForwardAgent=no",
                     "ForwardX11=no",
                     "PermitLocalCommand=no",
                     "RemoteCommand=none",
                     "RequestTTY=no");
+
+    private static final List<String> TUNNEL_OPTIONS =
+            List.of("ControlPersist=no", "ForwardAgent=no");
 
     /// The options that replace a line of `ssh -G`. Older versions reject some of them, so they are
     /// given only where needed.
