@@ -47,8 +47,10 @@ public final class InstanceMemory {
                 .sum();
     }
 
+    /// Only Incus 7.3 and later also share the memory of machines of other architectures.
     static boolean usesSharedMemory(Instance instance) {
         return instance.isVirtualMachine()
+                && instance.architecture().equals("x86_64")
                 && instance.isUp()
                 && !Flags.isOn(instance.setting("limits.memory.hugepages"));
     }
