@@ -14,6 +14,7 @@ import dev.pileus.trust.Authority;
 import dev.pileus.trust.Fingerprint;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -38,6 +39,7 @@ class AcmeIT {
             window.connect(cluster.issueTrustToken("acme"), "prod");
             window.awaitShown("the authority", pebble::fetchRoot);
 
+            var files = filesOf(window);
             setUp(window, pebble);
             assertThat(cluster.clusterCertificate().getIssuerX500Principal().getName())
                     .contains("Pebble");
@@ -49,6 +51,7 @@ class AcmeIT {
             // next.
             cluster.awaitHeartbeats();
             followsARenewal(window, cluster);
+            assertThat(filesOf(window)).isEqualTo(files);
             cluster.awaitHeartbeats();
             switchOff(window);
             assertThat(cluster.client("config", "get", "acme.agree_tos")).isBlank();
@@ -106,6 +109,15 @@ class AcmeIT {
         window.awaitClickable("#wizard-next");
         window.click("#wizard-next");
         window.awaitSaid("All members present the new certificate.");
+    }
+
+    /// Returns the names under which a new connection finds the cluster's files.
+    private static List<String> filesOf(LiveConsole window) {
+        var opened = (Opening.Opened) window.services().connector().open(saved(window));
+        try (var connection = opened.cluster()) {
+            var cluster = connection.cluster();
+            return List.of(cluster.id(), cluster.history(), cluster.journals().getFirst());
+        }
     }
 
     private static SavedConnection saved(LiveConsole window) {
