@@ -1,6 +1,8 @@
 package dev.pileus.client;
 
 import dev.pileus.client.EventStream.EventReceiver;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,6 +83,13 @@ public final class InternalCalls {
                         Collectors.groupingBy(
                                 row -> row[0],
                                 Collectors.mapping(row -> row[1], Collectors.toList())));
+    }
+
+    /// Writes a text for SQL, in hexadecimal, since the route splits a query at every semicolon.
+    public static String literal(String text) {
+        return "CAST(x'"
+                + HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8))
+                + "' AS TEXT)";
     }
 
     /// Returns whether a request is a single `SELECT`, which only reads although it is a `POST`.

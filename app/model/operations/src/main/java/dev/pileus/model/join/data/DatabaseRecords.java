@@ -1,5 +1,6 @@
 package dev.pileus.model.join.data;
 
+import dev.pileus.client.InternalCalls;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.cluster.Reads;
@@ -103,8 +104,8 @@ JOIN projects p ON p.id = v.project_id JOIN nodes n ON n.id = v.node_id
                         .map(column -> "ifnull(" + column + ", '')")
                         .collect(Collectors.joining(" || char(31) || "));
         var query =
-                "SELECT %s FROM %s WHERE n.name = '%s' ORDER BY 1"
-                        .formatted(joined, tables, member.replace("'", "''"));
+                "SELECT %s FROM %s WHERE n.name = %s ORDER BY 1"
+                        .formatted(joined, tables, InternalCalls.literal(member));
         return Reads.attempt(() -> server.internal().select("global", query))
                 .map(rows ->
                         rows.stream()

@@ -1,6 +1,6 @@
 package dev.pileus.model.join.run;
 
-import static dev.pileus.model.join.run.StandaloneSql.literal;
+import static dev.pileus.client.InternalCalls.literal;
 
 import dev.pileus.api.Profile.NewProfile;
 import dev.pileus.api.Project;

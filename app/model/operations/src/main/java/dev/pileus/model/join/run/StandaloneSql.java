@@ -1,8 +1,6 @@
 package dev.pileus.model.join.run;
 
 import dev.pileus.client.ServerApi;
-import java.nio.charset.StandardCharsets;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -25,12 +23,5 @@ record StandaloneSql(ServerApi server) {
         var _ =
                 server.internal()
                         .post(Map.of("database", "global", "query", query), JsonNode.class, "sql");
-    }
-
-    /// Writes a text in hexadecimal, since the route splits a query at every semicolon.
-    static String literal(String text) {
-        return "CAST(x'"
-                + HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8))
-                + "' AS TEXT)";
     }
 }

@@ -3,6 +3,7 @@ package dev.pileus.model.repair.database;
 import dev.pileus.api.MemberUpdate;
 import dev.pileus.api.Product;
 import dev.pileus.client.ClientException;
+import dev.pileus.client.InternalCalls;
 import dev.pileus.client.ServerApi;
 import dev.pileus.model.cluster.state.OwnWork;
 import dev.pileus.model.text.Phrase;
@@ -44,11 +45,11 @@ final class LeftOutMarks {
     private static boolean isMarkedBySql(String member, Inspection survivor) {
         var statement =
                 ("INSERT OR REPLACE INTO nodes_config (node_id, key, value)"
-                                + " SELECT id, '%s', '%s' FROM nodes WHERE name = '%s'")
+                                + " SELECT id, '%s', %s FROM nodes WHERE name = %s")
                         .formatted(
                                 OwnWork.LEFT_OUT,
-                                survivor.member().replace("'", "''"),
-                                member.replace("'", "''"));
+                                InternalCalls.literal(survivor.member()),
+                                InternalCalls.literal(member));
         return survivor.commands().product() == Product.LXD
                 && RepairSteps.succeeds(survivor, survivor.commands().sql(statement));
     }
