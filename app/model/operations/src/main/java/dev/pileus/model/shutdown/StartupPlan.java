@@ -4,6 +4,7 @@ import dev.pileus.api.ClusterMember;
 import dev.pileus.api.StoragePool;
 import dev.pileus.base.Deadline;
 import dev.pileus.base.Retry;
+import dev.pileus.client.ClientException;
 import dev.pileus.model.change.PlanFacts;
 import dev.pileus.model.change.StepContext;
 import dev.pileus.model.change.StepPlan.FailedException;
@@ -25,6 +26,7 @@ import dev.pileus.model.rolling.state.MemberRun.Step;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -41,6 +43,9 @@ record StartupPlan(List<Step> steps, int instances, List<Remark> verdicts, List<
 
     /// The least time for storage and heartbeats, which lag behind a member's first answer.
     private static final Duration LEAST_PATIENCE = Duration.ofSeconds(30);
+
+    /// Incus refuses to restore a member that answers until the leader has its heartbeat.
+    private static final Retry UNTIL_HEARTBEAT = POLL.within(Duration.ofMinutes(2));
 
     private static final Duration LONGEST_STOP = Duration.ofMinutes(10);
 
@@ -189,12 +194,20 @@ record StartupPlan(List<Step> steps, int instances, List<Remark> verdicts, List<
                                 hasStorage(context, member, pools)
                                         || end.passed()
                                         || context.isStopped());
-                        states.restore(member, instances);
+                        UNTIL_HEARTBEAT.run(
+                                () -> states.restore(member, instances),
+                                ClientException.class,
+                                failure -> !context.isStopped() && isOfServer(failure));
                     });
             var back = Lists.minus(members, batch.failed());
             ledger.change(before -> before.withMembers(Lists.minus(before.members(), back)));
             context.readBack().found(states.check(back, false));
             batch.require("shutdown.failed.wake");
+        }
+
+        private static boolean isOfServer(ClientException failure) {
+            return failure.isRefusal(HttpURLConnection.HTTP_UNAVAILABLE)
+                    || failure.isRefusal(HttpURLConnection.HTTP_INTERNAL_ERROR);
         }
 
         private static boolean hasStorage(
