@@ -94,8 +94,15 @@ public record InstanceWork(StepContext context) {
         }
     }
 
+    /// As in [#store], a server on a full pool may rename the instance and then report a failure.
     void rename(InstanceKey key, InstanceKey to) {
-        finish(calls().rename(key.project(), key.name(), to.name()));
+        try {
+            finish(calls().rename(key.project(), key.name(), to.name()));
+        } catch (ClientException | FailedException failure) {
+            if (find(key).isPresent() || find(to).isEmpty()) {
+                throw failure;
+            }
+        }
     }
 
     public void start(InstanceKey key) {
