@@ -254,7 +254,9 @@ class DatabaseRepairTest {
                 .hasSize(4)
                 .first()
                 .asString()
-                .endsWith("'user.pileus.left_out', 'm3' FROM nodes WHERE name = 'm1'");
+                .endsWith(
+                        "'user.pileus.left_out', CAST(x'6d33' AS TEXT)"
+                                + " FROM nodes WHERE name = CAST(x'6d31' AS TEXT)");
     }
 
     @Test
