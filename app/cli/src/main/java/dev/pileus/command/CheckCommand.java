@@ -90,6 +90,7 @@ final class CheckCommand extends ConsoleCommand {
                             cluster.connection(),
                             invocation.directory(),
                             ignoreMutes,
+                            Duration.ofSeconds(timeout),
                             invocation.clock());
             check.notice().ifPresent(invocation::warn);
             return new CheckResult(target(), check.health());

@@ -30,6 +30,9 @@ final class ClusterReading {
     /// slow answer causes the plan to be refused.
     private static final Duration MEMBER_TIMEOUT = Duration.ofSeconds(15);
 
+    /// The time after which a command says that it is still reading, and then says so again.
+    private static final Duration NOTICE_INTERVAL = Duration.ofSeconds(10);
+
     private ClusterReading() {}
 
     /// Reads the whole cluster and the status of its backups, and probes its members.
@@ -37,12 +40,7 @@ final class ClusterReading {
     /// @throws CommandFailure if the members or the server cannot be read
     static ClusterImage fresh(ConnectedCluster cluster, Invocation invocation)
             throws InterruptedException {
-        var image =
-                FreshImage.read(
-                        cluster.connection().api(),
-                        EnumSet.allOf(Part.class),
-                        MEMBER_TIMEOUT,
-                        invocation.clock());
+        var image = withNotices(cluster, invocation);
         if (image.link() instanceof Link.Interrupted(var trouble, _)) {
             throw new CommandFailure(
                     Phrase.verbatim(
@@ -51,6 +49,26 @@ final class ClusterReading {
         require(image, Part.SERVER);
         ShutdownNote.in(invocation.directory(), cluster.connection().lastCluster()).follow(image);
         return BackupStatus.inform(image, invocation.directory(), cluster.connection());
+    }
+
+    private static ClusterImage withNotices(ConnectedCluster cluster, Invocation invocation)
+            throws InterruptedException {
+        var notices = Thread.startVirtualThread(() -> tellWaiting(invocation));
+        try {
+            return FreshImage.read(
+                    cluster.connection().api(),
+                    EnumSet.allOf(Part.class),
+                    MEMBER_TIMEOUT,
+                    invocation.clock());
+        } finally {
+            notices.interrupt();
+        }
+    }
+
+    private static void tellWaiting(Invocation invocation) {
+        for (int count = 1; Retry.pause(NOTICE_INTERVAL); count++) {
+            invocation.warn(Phrase.of("command.reading", NOTICE_INTERVAL.multipliedBy(count)));
+        }
     }
 
     /// Reads the whole cluster, and what a request needs besides.

@@ -195,7 +195,9 @@ class CheckAllIT {
             var now = clock.instant();
             MuteBook.of(home, connection)
                     .mute(
-                            ClusterCheck.run(connection, home, true, clock).health().findings(),
+                            ClusterCheck.run(connection, home, true, Duration.ZERO, clock)
+                                    .health()
+                                    .findings(),
                             now,
                             now.plus(Duration.ofDays(1)));
         }

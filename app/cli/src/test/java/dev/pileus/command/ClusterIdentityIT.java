@@ -231,7 +231,8 @@ class ClusterIdentityIT {
                 recorder.see(image);
                 recorder.flush();
             }
-            var report = ClusterCheck.run(connection, directory(), true, CLOCK).health();
+            var report =
+                    ClusterCheck.run(connection, directory(), true, Duration.ZERO, CLOCK).health();
             assertThat(report.findings()).isNotEmpty();
             var now = report.checkedAt();
             MuteBook.of(directory(), connection)

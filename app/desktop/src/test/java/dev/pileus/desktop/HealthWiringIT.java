@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pileus.model.connections.Opening;
 import dev.pileus.model.fleet.ClusterCheck;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -50,7 +51,13 @@ class HealthWiringIT {
             window.photograph("health-muted");
 
             var elsewhere =
-                    ClusterCheck.run(cluster, settings, false, window.services().time()).health();
+                    ClusterCheck.run(
+                                    cluster,
+                                    settings,
+                                    false,
+                                    Duration.ZERO,
+                                    window.services().time())
+                            .health();
             assertThat(elsewhere.muted()).hasSize(60);
             window.click(".finding-PRIVILEGED .health-unmute");
             window.awaitSaid("60 warnings.");

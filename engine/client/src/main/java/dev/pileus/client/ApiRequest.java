@@ -24,6 +24,7 @@ record ApiRequest(
         @Nullable Object body,
         String ifMatch) {
     private static final Set<String> READING = Set.of("GET", "HEAD");
+    private static final Set<String> SLOW_LISTINGS = Set.of("instances", "volumes", "custom");
     private static final String VERSION = "1.0";
     private static final MediaType JSON = MediaType.get("application/json");
 
@@ -79,6 +80,17 @@ record ApiRequest(
     /// Returns whether the method is `GET` or `HEAD`; only those may be retried after sending.
     boolean isReading() {
         return READING.contains(method);
+    }
+
+    /// Returns whether it lists instances or volumes, for which a server asks every member and its
+    /// storage before it sends the first byte.
+    boolean isSlowListing() {
+        return isReading() && SLOW_LISTINGS.contains(path.getLast());
+    }
+
+    /// Returns whether it waits for the end of an operation.
+    boolean awaitsOperation() {
+        return path.contains("operations") && path.getLast().equals("wait");
     }
 
     /// Returns the method and path, for messages and logs. Omits the body and the query, which may

@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLHandshakeException;
 import okhttp3.Call;
 import okhttp3.Callback;
@@ -82,12 +84,20 @@ final class Exchange<T> {
                 client.newCall(
                         request.at(endpoint)
                                 .tag(CallProgress.class, progress)
-                                .tag(Timeouts.class, timeouts)
+                                .tag(
+                                        Timeouts.class,
+                                        request.isSlowListing()
+                                                ? timeouts.patient(limit)
+                                                : timeouts)
                                 .build());
         call.timeout().timeout(HttpClients.milliseconds(limit), TimeUnit.MILLISECONDS);
         var answer = new CompletableFuture<T>();
         call.enqueue(new Reader(answer));
         try {
+            if (request.isSlowListing() && !endsWhileServerAnswers(answer, wire)) {
+                call.cancel();
+                throw failed(new Failure.NoAnswer(), new TimeoutException("the server is silent"));
+            }
             return answer.get();
         } catch (InterruptedException e) {
             call.cancel();
@@ -95,6 +105,32 @@ final class Exchange<T> {
             throw failed(new Failure.Interrupted(), e);
         } catch (ExecutionException e) {
             throw wire.isClosed() ? failed(new Failure.Interrupted(), e) : explained(e, wire);
+        }
+    }
+
+    /// Waits for a slow listing, and tells a busy server from a hung one by asking for `/1.0`.
+    private boolean endsWhileServerAnswers(Future<T> answer, HttpClients wire)
+            throws InterruptedException, ExecutionException {
+        while (true) {
+            try {
+                answer.get(timeouts.read().toMillis() / 2, TimeUnit.MILLISECONDS);
+                return true;
+            } catch (TimeoutException slow) {
+                if (!serverAnswers(wire) && !Thread.currentThread().isInterrupted()) {
+                    return answer.isDone();
+                }
+            }
+        }
+    }
+
+    private boolean serverAnswers(HttpClients wire) {
+        try {
+            var _ =
+                    new Exchange<>(endpoint, ApiRequest.root("GET"), timeouts, AnswerReader::read)
+                            .run(wire, timeouts.total());
+            return true;
+        } catch (ClientException silent) {
+            return false;
         }
     }
 

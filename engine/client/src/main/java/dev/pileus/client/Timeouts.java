@@ -11,6 +11,10 @@ public record Timeouts(Duration connect, Duration read, Duration total) {
     public static final Timeouts DEFAULT =
             new Timeouts(Duration.ofSeconds(3), Duration.ofSeconds(10), Duration.ofSeconds(60));
 
+    /// Limits a slow listing that has the default timeouts, while its server answers other
+    /// requests.
+    static final Duration LISTING = Duration.ofMinutes(5);
+
     public Timeouts {
         for (var duration : new Duration[] {connect, read, total}) {
             if (duration.isNegative() || duration.isZero()) {

@@ -4,6 +4,7 @@ import dev.pileus.base.Deadline;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// Sends requests to the first endpoint that answers. Thread-safe.
 ///
@@ -31,7 +32,8 @@ final class Transport {
     <T> T send(ApiRequest request, Timeouts timeouts, Exchange.Decoder<T> decoder) {
         // Refreshes before the time limit starts: a slow provider is not a silent member.
         wire.requireLogin(addresses.first(), request);
-        var deadline = Deadline.in(timeouts.total());
+        boolean patient = request.isSlowListing() && timeouts.equals(Timeouts.DEFAULT);
+        var deadline = Deadline.in(patient ? Timeouts.LISTING : timeouts.total());
         var failures = new ArrayList<ClientException>();
         for (var endpoint : addresses.inOrder()) {
             var left = deadline.left();
@@ -41,7 +43,7 @@ final class Transport {
             wire.check(endpoint, request);
             var exchange = new Exchange<>(endpoint, request, timeouts, decoder);
             try {
-                var answer = exchange.run(wire, left);
+                var answer = inTurn(endpoint, request, () -> exchange.run(wire, left));
                 addresses.worked(endpoint);
                 return answer;
             } catch (ClientException e) {
@@ -56,6 +58,22 @@ final class Transport {
             }
         }
         throw mostInformative(failures);
+    }
+
+    /// Lets a read through a socket by ssh wait until the tunnel has room for it. Changes and the
+    /// waits for their operations never queue.
+    private <T> T inTurn(Endpoint endpoint, ApiRequest request, Supplier<T> exchange) {
+        var tunnel = wire.route().tunnel().filter(_ -> endpoint instanceof Endpoint.Unix);
+        if (tunnel.isEmpty() || !request.isReading() || request.awaitsOperation()) {
+            return exchange.get();
+        }
+        try {
+            return tunnel.get().inTurn(exchange);
+        } catch (InterruptedException cancelled) {
+            Thread.currentThread().interrupt();
+            throw new ClientException(
+                    new Failure.Interrupted(), endpoint, request.toString(), cancelled);
+        }
     }
 
     /// Returns whether a failure is specific to the endpoint, so that another member may succeed.

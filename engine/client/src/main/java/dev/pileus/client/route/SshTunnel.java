@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Makes connections through one ssh host. They share the user's master connection if one is open,
@@ -28,6 +29,10 @@ public final class SshTunnel {
 
     /// Stays below the ten concurrent logins from which sshd drops some by default.
     private final Semaphore logins = new Semaphore(6, true);
+
+    /// Keeps the reads on a daemon's socket to six of the ten sessions that sshd allows a login by
+    /// default. The rest is for the events and for changes.
+    private final Semaphore reads = new Semaphore(6, true);
 
     private final ReentrantLock lock = new ReentrantLock();
     private @Nullable SshCommand command;
@@ -90,6 +95,16 @@ public final class SshTunnel {
             }
         } finally {
             lock.unlock();
+        }
+    }
+
+    /// Runs a read on the daemon's socket, once few enough others are running; blocks.
+    public <T> T inTurn(Supplier<T> read) throws InterruptedException {
+        reads.acquire();
+        try {
+            return read.get();
+        } finally {
+            reads.release();
         }
     }
 

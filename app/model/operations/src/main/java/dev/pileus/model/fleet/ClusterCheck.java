@@ -1,5 +1,6 @@
 package dev.pileus.model.fleet;
 
+import dev.pileus.client.Timeouts;
 import dev.pileus.model.backup.job.BackupJournals;
 import dev.pileus.model.backup.job.BackupStatus;
 import dev.pileus.model.backup.job.ScheduleStates;
@@ -17,6 +18,7 @@ import dev.pileus.model.hosts.services.HostInquiry;
 import dev.pileus.model.hosts.services.HostServices;
 import dev.pileus.model.text.Phrase;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -33,11 +35,27 @@ public record ClusterCheck(
     /// Reads and checks a cluster, and keeps no image of it. Blocks.
     ///
     /// @param directory the console's configuration directory
+    /// @param limit the caller's for the whole check, or zero; a slow listing gets half of it, and
+    ///   what needs that listing is then unchecked
     public static ClusterCheck run(
-            ClusterConnection connection, Path directory, boolean ignoreMutes, InstantSource time)
+            ClusterConnection connection,
+            Path directory,
+            boolean ignoreMutes,
+            Duration limit,
+            InstantSource time)
             throws InterruptedException {
         var api = connection.api();
-        var read = FreshImage.read(api, HealthChecks.PARTS, HealthChecks.MEMBER_TIMEOUT, time);
+        var usual = Timeouts.DEFAULT;
+        var timeouts =
+                limit.isZero()
+                        ? usual
+                        : new Timeouts(usual.connect(), usual.read(), limit.dividedBy(2));
+        var read =
+                FreshImage.read(
+                        api.within(timeouts),
+                        HealthChecks.PARTS,
+                        HealthChecks.MEMBER_TIMEOUT,
+                        time);
         if (read.isRead()) {
             var journal = new BackupJournals(directory).of(connection, read);
             read = read.withObservation(ScheduleStates.ask(journal));

@@ -102,7 +102,7 @@ public final class Fleet {
                 case FleetEntry.Faulty(_, var fault) ->
                         unknown(entry, start, UnknownReason.of(fault));
                 case FleetEntry.Usable usable ->
-                        TimeLimit.call(limit, () -> read(usable, start, ignoreMutes));
+                        TimeLimit.call(limit, () -> read(usable, start, limit, ignoreMutes));
             };
         } catch (TimeoutException late) {
             return unknown(
@@ -115,7 +115,7 @@ public final class Fleet {
         }
     }
 
-    private Report read(FleetEntry.Usable entry, Instant start, boolean ignoreMutes)
+    private Report read(FleetEntry.Usable entry, Instant start, Duration limit, boolean ignoreMutes)
             throws InterruptedException {
         var opening = open(entry);
         if (!(opening instanceof Opening.Opened(var connection))) {
@@ -123,7 +123,7 @@ public final class Fleet {
         }
         try (connection) {
             connection.mark(new SavedConnection.ConnectionMark(connection.mark().purpose(), true));
-            var check = ClusterCheck.run(connection, book.directory(), ignoreMutes, time);
+            var check = ClusterCheck.run(connection, book.directory(), ignoreMutes, limit, time);
             if (check.trouble().isPresent() && check.health().count(Severity.ERROR) == 0) {
                 return unknown(
                         entry,

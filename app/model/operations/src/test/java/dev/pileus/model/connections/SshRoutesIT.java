@@ -47,6 +47,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -293,6 +295,23 @@ class SshRoutesIT {
         try (var connection = opened(openSocket(cluster.socket("m1").toString()))) {
             useInstance(connection.api());
             assertThat(probe(connection.api().route(), "m3")).isEqualTo(Result.REFUSES);
+        }
+    }
+
+    @Test
+    void manyReadsOnASocketStayWithinOneLogin() throws IOException {
+        long before = bastion.logins();
+        try (var connection = opened(openSocket(cluster.socket("m1").toString()))) {
+            var answers =
+                    IntStream.range(0, 60)
+                            .boxed()
+                            .gather(
+                                    Gatherers.mapConcurrent(
+                                            60, _ -> connection.api().server().get("m2")))
+                            .toList();
+
+            assertThat(answers).hasSize(60);
+            assertThat(bastion.logins()).isEqualTo(before + 1);
         }
     }
 
