@@ -78,11 +78,17 @@ class CreationFormTest {
     }
 
     @Test
-    void showsNatAsOffOnceAnAddressIsGiven() {
+    void givesNatToAPrivateSubnetAndShowsThat() {
         var nat = bridge.fields().get(1);
+        var inner = Map.of("ipv4.address", "10.20.0.1/24");
+        var routed = Map.of("ipv4.address", "198.51.100.1/24");
         assertThat(CreationForm.placeholder(nat, Map.of())).isEqualTo(nat.shown("true"));
-        assertThat(CreationForm.placeholder(nat, Map.of("ipv4.address", "10.20.0.1/24")))
-                .isEqualTo(nat.shown("false"));
+        assertThat(CreationForm.placeholder(nat, inner)).isEqualTo(nat.shown("true"));
+        assertThat(bridge.completed(inner, List.of())).containsEntry("ipv4.nat", "true");
+        assertThat(CreationForm.placeholder(nat, routed)).isEqualTo(nat.shown("false"));
+        assertThat(bridge.completed(routed, List.of())).isEqualTo(routed);
+        var refused = Map.of("ipv4.address", "10.20.0.1/24", "ipv4.nat", "false");
+        assertThat(bridge.completed(refused, List.of())).isEqualTo(refused);
     }
 
     @Test

@@ -22,6 +22,8 @@ import java.util.stream.Stream;
 ///
 /// @param type the driver of a pool, or the type of a network
 public record CreationForm(DefinitionKeys keys, String type) {
+    private static final Subnet UNIQUE_LOCAL = Subnet.of("fc00::/7");
+
     /// Returns the common keys that the server has for the type, without the member-specific ones.
     public List<FormKey> fields() {
         var options = new HashMap<String, ConfigOption>();
@@ -43,9 +45,8 @@ public record CreationForm(DefinitionKeys keys, String type) {
     /// Returns what applies while a field is empty, which may depend on the other settings.
     public static Phrase placeholder(FormKey key, Map<String, String> settings) {
         if (key.name().matches("ipv[46]\\.nat")) {
-            // Servers turn NAT on by themselves only for a subnet that they have chosen.
             var address = settings.getOrDefault(key.name().replace("nat", "address"), "auto");
-            return key.shown(String.valueOf(address.equals("auto")));
+            return key.shown(String.valueOf(address.equals("auto") || isPrivate(address)));
         }
         if (key.name().matches("ipv[46]\\.address")) {
             return Phrase.verbatim("auto");
@@ -59,7 +60,8 @@ public record CreationForm(DefinitionKeys keys, String type) {
     }
 
     /// Returns the cluster-wide settings to send. A bridge with an external interface gets no
-    /// subnet that was not asked for, since its DHCP server would answer on that interface's LAN.
+    /// subnet that was not asked for, since its DHCP server would answer on that interface's LAN. A
+    /// private subnet gets NAT, which servers turn on only for a subnet that they have chosen.
     ///
     /// @param members the settings of each member
     public Map<String, String> completed(
@@ -76,7 +78,20 @@ public record CreationForm(DefinitionKeys keys, String type) {
                 }
             }
         }
+        for (var family : List.of("ipv4.", "ipv6.")) {
+            if (type.matches("bridge|ovn")
+                    && isPrivate(common.getOrDefault(family + "address", ""))) {
+                settings.putIfAbsent(family + "nat", "true");
+            }
+        }
         return settings;
+    }
+
+    private static boolean isPrivate(String address) {
+        return Subnet.parsePadded(address)
+                .map(Subnet::address)
+                .filter(ip -> ip.isSiteLocalAddress() || UNIQUE_LOCAL.contains(ip))
+                .isPresent();
     }
 
     /// Returns the most serious fault of the cluster-wide settings. The tone `DANGER` means that
