@@ -20,7 +20,7 @@ public enum BareDaemon {
             [Service]
             Environment=HOME=/root LXD_LXC_TEMPLATE_CONFIG=/run/lxd-templates
             RuntimeDirectory=lxd-templates
-            ExecStart=/usr/bin/lxd --group root
+            ExecStart=%s --group root
             KillMode=process
             Delegate=yes
             Restart=on-failure
@@ -34,7 +34,7 @@ public enum BareDaemon {
             [Service]
             Environment=HOME=/root INCUS_SKIP_INSTANCE_TYPES=true INCUS_LXC_TEMPLATE_CONFIG=/run/incus-templates
             RuntimeDirectory=incus-templates
-            ExecStart=/opt/incus7/bin/incusd --group root
+            ExecStart=%s --group root
             ExecStop=/bin/sh -c 'test "$(systemctl is-system-running)" != stopping || exec incus admin shutdown'
             KillMode=process
             Delegate=yes
@@ -74,10 +74,14 @@ public enum BareDaemon {
         return "/var/lib/" + stateDir;
     }
 
+    private String program() {
+        return (this == LXD ? Peer.LXD : Peer.INCUS).daemonPath();
+    }
+
     /// Returns the words that call the stock client on a host.
     Stream<String> client() {
         return this == LXD
-                ? Stream.of("/usr/bin/lxc")
+                ? Stream.of(Peer.LXD.client())
                 : Stream.of("INCUS_DIR=" + directory(), Peer.INCUS.client());
     }
 
@@ -89,7 +93,7 @@ public enum BareDaemon {
                     host,
                     "ready",
                     "ExecStartPost=%s waitready --timeout=600\nTimeoutStartSec=600\nTimeoutStopSec=30"
-                            .formatted(this == LXD ? "/usr/bin/lxd" : "/opt/incus7/bin/incusd"));
+                            .formatted(program()));
         }
     }
 
@@ -143,7 +147,8 @@ public enum BareDaemon {
             host.run("chmod", "+x", STOP_SCRIPT);
         } else {
             host.run("rm", "-f", UNITS + unit);
-            host.write(UNITS + unit, this == LXD ? LXD_UNIT : INCUS_UNIT);
+            host.run("ln", "-sf", program(), "/usr/local/bin/");
+            host.write(UNITS + unit, (this == LXD ? LXD_UNIT : INCUS_UNIT).formatted(program()));
         }
         host.run("systemctl", "enable", "--now", "--no-block", unit);
     }
@@ -151,7 +156,7 @@ public enum BareDaemon {
     /// Starts the daemon now and at each boot, with the kit's `systemctl.sh`.
     void startWithoutSystemd(BareHost host) {
         host.write("/etc/testkit/daemon", this == ENGINE ? ENGINE_SCRIPT : INCUS_SCRIPT);
-        host.run("ln", "-sf", "/opt/incus7/bin/incusd", "/usr/local/bin/");
+        host.run("ln", "-sf", Peer.INCUS.daemonPath(), "/usr/local/bin/");
         host.run("systemctl", "start", unit);
     }
 

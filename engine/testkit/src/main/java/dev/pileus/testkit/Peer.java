@@ -13,12 +13,13 @@ import java.util.Optional;
 
 /// The server products that tests start, and how their programs differ.
 enum Peer {
-    /// Incus 7.0 LTS, installed beside the distribution's Incus.
+    /// Incus 7.0 LTS, installed beside the distribution's Incus, or the one that `PILEUS_INCUS`
+    /// names.
     INCUS(
             "Incus 7",
             "INCUS",
-            "/opt/incus7/bin/incusd",
-            "/opt/incus7/bin/incus",
+            ProgramPaths.INCUS_FOLDER + "/incusd",
+            ProgramPaths.INCUS_FOLDER + "/incus",
             "Install as root: .ci/install-incus7"),
     /// Incus 6.0 LTS, from the distribution.
     INCUS_6(
@@ -59,6 +60,11 @@ enum Peer {
 
     String title() {
         return title;
+    }
+
+    /// Returns the absolute path of the daemon.
+    String daemonPath() {
+        return ProgramPaths.find(daemon).orElseThrow().toString();
     }
 
     String client() {

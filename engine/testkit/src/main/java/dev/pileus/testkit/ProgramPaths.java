@@ -24,6 +24,10 @@ final class ProgramPaths {
     /// and others.
     static final String PATH = String.join(":", DIRECTORIES);
 
+    /// The folder with the `incusd` and `incus` that most tests use.
+    static final String INCUS_FOLDER =
+            System.getenv().getOrDefault("PILEUS_INCUS", "/opt/incus7/bin");
+
     private ProgramPaths() {}
 
     /// Returns the executable with this name, or at this absolute path.

@@ -114,7 +114,6 @@ public final class SeparateHosts implements AutoCloseable {
                 """
                 chmod 600 /etc/testkit/host
                 rm -f /root/.bashrc
-                ln -sf /opt/incus7/bin/incusd /usr/local/bin/
                 systemctl enable --now testkit-ssh
                 """);
     }
