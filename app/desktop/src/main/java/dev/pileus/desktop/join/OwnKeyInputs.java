@@ -235,7 +235,7 @@ final class OwnKeyInputs {
     /// Returns the check box that suits a field's text, if any does.
     private Optional<Node> option(Form part, String id, KeyField field, boolean replaces) {
         boolean blank = field.text.get().isBlank();
-        if (field.empty.get() || (replaces && blank && field.isSource())) {
+        if (field.empty.get() || (blank && field.isSource())) {
             var title = field.isSource() ? "join.keys.noSource" : "join.settings.unset";
             return Optional.of(part.tick(id + "-empty", Phrase.of(title), field.empty).node());
         }

@@ -114,6 +114,12 @@ public interface PlannedChange {
         return false;
     }
 
+    /// Returns whether its plan file may be applied again after a run that did not succeed, as long
+    /// as the consequences are the same. Its steps must check what is left to do.
+    default boolean isRetryable() {
+        return false;
+    }
+
     /// Returns the title for the activity pane; empty if the pane already shows the server's own
     /// operation.
     default Optional<Phrase> activity() {

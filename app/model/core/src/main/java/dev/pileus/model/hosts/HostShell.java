@@ -11,8 +11,10 @@ import dev.pileus.model.text.Phrase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +30,7 @@ public final class HostShell {
     private final Hosts hosts;
     private final HostTarget member;
     private final Server daemon;
-    private volatile boolean sshMissing;
+    private volatile HostReply.@Nullable Failure failure;
 
     private HostShell(
             ClusterConnection connection,
@@ -102,17 +104,19 @@ public final class HostShell {
         arguments.addAll(paths);
         return switch (run(VIEW, arguments)) {
             case HostReply.Succeeded(var output) -> new HostView(output);
-            case HostReply.Failure failure -> {
-                LOG.debug("No shell on the host of {}: {}", member.name(), failure);
-                sshMissing = failure instanceof HostReply.SshMissing;
+            case HostReply.Failure failed -> {
+                LOG.debug("No shell on the host of {}: {}", member.name(), failed);
+                failure = failed;
                 yield HostView.NONE;
             }
         };
     }
 
-    /// Returns whether [#view] has read nothing because this computer lacks `ssh`.
-    public boolean lacksSsh() {
-        return sshMissing;
+    /// Returns why [#view] has read nothing, although there is a way to the host.
+    public Optional<Phrase> failure() {
+        return Optional.ofNullable(failure)
+                .filter(failed -> !(failed instanceof HostReply.NoAccess))
+                .map(HostReply.Failure::summary);
     }
 
     /// Removes the empty folder that a scan for lost instances has made, if the host lacked it
@@ -124,12 +128,13 @@ public final class HostShell {
             return;
         }
         var path = before.directory().orElseThrow() + "/" + folder;
-        if (run(REMOVAL, List.of(pid(), path)) instanceof HostReply.Failure failure) {
-            LOG.warn("{} stays on the host of {}: {}", folder, member.name(), failure);
+        if (run(REMOVAL, List.of(pid(), path)) instanceof HostReply.Failure failed) {
+            LOG.warn("{} stays on the host of {}: {}", folder, member.name(), failed);
         }
     }
 
-    private HostReply run(String script, List<String> arguments) {
+    /// Runs a script of a POSIX shell.
+    public HostReply run(String script, List<String> arguments) {
         var words = arguments.stream().map(ShellWords::quoted).collect(Collectors.joining(" "));
         var input = "set -- %s\n{\n%s\n} < /dev/null\n".formatted(words, script);
         try {

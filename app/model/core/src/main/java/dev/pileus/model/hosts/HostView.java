@@ -1,12 +1,16 @@
 package dev.pileus.model.hosts;
 
+import dev.pileus.base.IpLiterals;
 import dev.pileus.base.Subnet;
 import dev.pileus.client.HostAddress;
+import dev.pileus.client.ProxySettings;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// What a shell shows of a running daemon's host, beyond its API: the content of disks, folders and
@@ -48,6 +52,22 @@ public record HostView(String output) {
     /// @param type as `blkid` names it, such as `ext4`, `gpt` or `zfs_member`
     /// @param label may be empty; that of a `zfs_member` is the name of its zpool
     public record Signature(String type, String uuid, String label) {}
+
+    /// What a daemon needs, and a host may lack.
+    public enum Need {
+        DNSMASQ,
+        IPV6,
+        /// A line for root in `/etc/subuid`.
+        ID_RANGE,
+        /// 64 MiB on the file system of the database.
+        ROOM
+    }
+
+    /// A socket of another program than the daemon.
+    ///
+    /// @param address as `ss` prints it, such as `*:53` or `0.0.0.0%virbr0:67`
+    /// @param program empty if it is not known
+    public record Listener(String address, String program) {}
 
     /// Returns the path under which a ZFS dataset is read.
     public static String dataset(String name) {
@@ -108,9 +128,57 @@ public record HostView(String output) {
         return found;
     }
 
-    /// Returns the addresses on which other programs than the daemon listen.
-    public List<String> listeners() {
-        return all("listener").toList();
+    /// Returns the TCP sockets on which other programs listen.
+    public List<Listener> listeners() {
+        return sockets("listener");
+    }
+
+    /// Returns the UDP sockets of other programs.
+    public List<Listener> receivers() {
+        return sockets("receiver");
+    }
+
+    private List<Listener> sockets(String key) {
+        return all(key).map(line -> (line + " ").split(" ", -1))
+                .map(words -> new Listener(words[0], words[1]))
+                .toList();
+    }
+
+    public boolean lacks(Need need) {
+        return all("lacks").anyMatch(need.name()::equals);
+    }
+
+    /// Returns whether the firewall drops incoming or forwarded packets by default, and has no rule
+    /// that names an interface.
+    public boolean filters(String name) {
+        return all("dropping").findAny().isPresent()
+                && all("ruled")
+                        .noneMatch(rule ->
+                                rule.endsWith("*")
+                                        ? name.startsWith(rule.replace("*", ""))
+                                        : name.equals(rule));
+    }
+
+    /// Returns the proxy in the daemon's environment, without its credentials.
+    public ProxySettings proxy() {
+        return ProxySettings.from(
+                all("variable")
+                        .map(line -> line.split("=", 2))
+                        .collect(
+                                Collectors.toMap(
+                                        pair -> pair[0], pair -> pair[1], (first, _) -> first)));
+    }
+
+    /// Returns whether a folder exists, and the daemon does not see it or cannot write to it.
+    public boolean isUnwritable(String folder) {
+        return all("unwritable").anyMatch(folder::equals);
+    }
+
+    /// Returns what the name of a peer means on the host.
+    public List<InetAddress> resolved(HostAddress peer) {
+        return after("pileus:resolved " + peer.host() + " ")
+                .flatMap(text -> IpLiterals.parse(text).stream())
+                .toList();
     }
 
     /// Returns how a connection from the host to an address has ended; empty if it was not tried.

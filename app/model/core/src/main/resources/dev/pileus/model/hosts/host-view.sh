@@ -1,7 +1,7 @@
 # shellcheck shell=sh
 # Prints what a daemon's host has, as lines of the form "pileus:KEY VALUE", and changes nothing. It prints nothing unless
 # the process PID runs here with that certificate. A relative PATH is one in the daemon's state directory, and
-# "zfs:NAME" is a dataset. The lines about a disk's content and users separate their fields by tabs.
+# "zfs:NAME" is a dataset. Whatever the daemon would meet is tried with its namespaces and its settings. The lines about a disk's content and users separate their fields by tabs.
 # Arguments: PID CERTIFICATE "HOST/PORT..." PATH...
 export LC_ALL=C
 PATH=$PATH:/usr/sbin:/sbin
@@ -20,7 +20,24 @@ in_network() {
 }
 in_network ip -o link | awk '{ sub("[@:].*", "", $2); print $2 }' | say interface
 in_network ip -o address | awk '{ print $2, $4 }' | say interface
-in_network timeout 3 ss -Hltnp | grep -v "pid=$pid," | awk '{ print $4 }' | say listener
+sockets() { in_network timeout 3 ss -Hlnp "$1" | grep -v "pid=$pid," | awk '{ split($6, user, "\""); print $4, user[2] }'; }
+sockets -t | say listener
+sockets -u | say receiver
+in_network timeout 5 nft -t list ruleset 2>/dev/null | awk '
+    /hook (input|forward) .*policy drop/ { print "pileus:dropping", $4 }
+    /ifname / { count = split($0, parts, "\""); for (at = 2; at < count; at += 2) print "pileus:ruled", parts[at] }' | sort -u
+
+daemon_variable() { tr '\0' '\n' <"/proc/$pid/environ" | sed -n "s/^$1=//p"; }
+for name in HTTPS_PROXY https_proxy NO_PROXY no_proxy; do
+    daemon_variable $name | sed "s|.*@||; s|^|$name=|" | say variable
+done
+has_program() { daemon_variable PATH | tr : '\n' | { while read -r folder; do [ ! -x "/proc/$pid/root$folder/$1" ] || exit 0; done; exit 1; }; }
+has_program dnsmasq || echo DNSMASQ | say lacks
+[ -e "/proc/$pid/net/if_inet6" ] || echo IPV6 | say lacks
+if has_program newuidmap && [ -e "/proc/$pid/root/etc/subuid" ] && ! grep -q '^\(root\|0\):' "/proc/$pid/root/etc/subuid"; then
+    echo ID_RANGE | say lacks
+fi
+[ "$(df -Pk database | awk 'NR == 2 { print $4 }')" -ge 65536 ] || echo ROOM | say lacks
 
 # Runs a tool of ZFS, unless that would load the kernel module. A snap has the tools only in its own mount namespace.
 zfs_tool() {
@@ -31,7 +48,6 @@ zfs_tool() {
         timeout 10 nsenter -t "$pid" -m env "PATH=$(daemon_variable PATH)" "LD_LIBRARY_PATH=$(daemon_variable LD_LIBRARY_PATH)" "$@"
     fi 2>/dev/null
 }
-daemon_variable() { tr '\0' '\n' <"/proc/$pid/environ" | sed -n "s/^$1=//p"; }
 
 # A dataset is UNKNOWN while its zpool is not imported. Without files, it refers to less than 1 MiB.
 dataset_state() {
@@ -141,19 +157,35 @@ path_state() {
         echo FILES -
     fi
 }
+# A unit can hide a folder from its daemon, or make it read-only. A snap finds the host's folders below hostfs.
+daemon_writes() {
+    for root in "/proc/$pid/root" "/proc/$pid/root/var/lib/snapd/hostfs"; do
+        [ "$(stat -Lc %d:%i "$root$1" 2>/dev/null)" = "$(stat -Lc %d:%i "$1")" ] && [ -w "$root$1" ] && return
+    done
+}
 for path; do
     printf 'pileus:path %s %s\n' "$(path_state "$path")" "$path"
+    case $path in /*) [ ! -d "$path" ] || daemon_writes "$path" || printf 'pileus:unwritable %s\n' "$path" ;; esac
 done 3>&1
+
+for peer in $peers; do
+    case ${peer%/*} in *:*) ;; *[!0-9.]*)
+        in_network timeout 5 getent ahosts "${peer%/*}" | awk -v name="${peer%/*}" '$2 == "STREAM" { print name, $1 }' | say resolved ;;
+    esac
+done
+
+# The daemon's control group may filter its connections, as IPAddressDeny does.
+group=$(findmnt -fnt cgroup2 -o TARGET)$(sed -n 's/^0:://p' "/proc/$pid/cgroup")/cgroup.procs
 
 if command -v bash >/dev/null; then
     for peer in $peers; do
         {
             # shellcheck disable=SC2016 # The inner shell expands it.
-            error=$(in_network timeout 4 bash -c ': </dev/tcp/$0' "$peer" 2>&1)
+            error=$(in_network timeout 4 bash -c '[ ! -w "$1" ] || echo 0 2>/dev/null >"$1"; : </dev/tcp/$0' "$peer" "$group" 2>&1)
             case $?$error in
                 0) echo "$peer OPEN" ;;
                 *refused*) echo "$peer REFUSED" ;;
-                124* | *unreachable* | *"No route"* | *"not known"*) echo "$peer SILENT" ;;
+                124* | *unreachable* | *"No route"* | *"not known"* | *"name resolution"* | *"not permitted"*) echo "$peer SILENT" ;;
             esac
         } | say peer &
     done

@@ -272,6 +272,11 @@ public record MembershipPlan(
         return true;
     }
 
+    @Override
+    public boolean isRetryable() {
+        return true;
+    }
+
     /// One instance, volume or forward that fails does not keep the others down, unless their
     /// recovery needs it.
     @Override

@@ -22,6 +22,7 @@ import dev.pileus.model.join.data.DataItem;
 import dev.pileus.model.join.data.DataOrigins;
 import dev.pileus.model.join.data.DataReturn;
 import dev.pileus.model.join.data.DataReturn.Origin;
+import dev.pileus.model.join.data.HostPaths;
 import dev.pileus.model.join.data.MemberArchives;
 import dev.pileus.model.join.data.MemberRecords;
 import dev.pileus.model.join.data.RecordReader;
@@ -30,6 +31,7 @@ import dev.pileus.model.join.run.JoinJournal;
 import dev.pileus.model.join.run.JoinJournal.Stage;
 import dev.pileus.model.join.run.JoinRun;
 import dev.pileus.model.join.run.MembershipTasks;
+import dev.pileus.model.join.server.JoiningServer;
 import dev.pileus.model.join.server.ServerSurvey;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
@@ -119,10 +121,23 @@ final class MembershipPlanner {
             return MembershipPlan.refused(request, checks, earlier);
         }
         var server = request.target().server();
-        try (var opened = server.open(sources)) {
+        try (var opened = open(server)) {
             return IdentityChecks.standing(server, opened.server(), cluster)
                     .map(obstacle -> MembershipPlan.refused(request, List.of(obstacle), earlier))
                     .orElseGet(() -> beforeJoin(opened));
+        }
+    }
+
+    private ClusterConnection open(JoiningServer server) {
+        try {
+            return server.open(sources);
+        } catch (FailedException silent) {
+            if (earlier.filter(entry -> entry.stage() == Stage.JOINING).isEmpty()) {
+                throw silent;
+            }
+            throw new FailedException(
+                    new Phrase.Joined(
+                            " ", List.of(silent.words(), Phrase.of("joining.run.brokenOff"))));
         }
     }
 
@@ -172,9 +187,17 @@ final class MembershipPlanner {
                         ofSameServer()
                                 .map(intent -> own.completedBy(intent.records(), _ -> false))
                                 .orElse(own));
-        var review = new ServerReview.Reader(request, sources, cluster, former).read(opened, image);
+        var needed =
+                former.map(lost ->
+                                HostPaths.read(sources.connection().api(), cluster, name(), lost))
+                        .orElse(HostPaths.NONE);
+        var review =
+                new ServerInspection(request, sources, cluster, former, needed).read(opened, image);
         checks.addAll(review.checks());
         var data = DataOrigins.doubting(origins(records, own, review), emptied());
+        checks.addAll(
+                new DataChecks(cluster, name(), records, data)
+                        .hostPaths(needed, review.server().host()));
         if (!replaces() && data.stream().anyMatch(DataReturn::losesData)) {
             checks.add(Topic.of("data").obstacle("otherJoin", name(), journal.file().toString()));
         }

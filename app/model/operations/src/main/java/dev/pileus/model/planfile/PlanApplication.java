@@ -36,7 +36,7 @@ public final class PlanApplication {
     private final AppliedPlans applied;
     private final KnownClusters known;
     private final boolean again;
-    private final Optional<Remark> earlier;
+    private final Optional<AppliedPlans.RunRecord> earlier;
 
     /// Whether the plan has started to run. Later plans retry what a failure has left, and are
     /// reviewed by the user instead of being compared with the file.
@@ -50,7 +50,7 @@ public final class PlanApplication {
         this.applied = applied;
         this.known = applied.knownClusters();
         this.again = again;
-        this.earlier = again ? Optional.empty() : applied.of(file).map(PlanApplication::remark);
+        this.earlier = again ? Optional.empty() : applied.of(file);
     }
 
     public SavedPlan saved() {
@@ -98,8 +98,8 @@ public final class PlanApplication {
         if (plan.resumes()) {
             return List.of();
         }
-        if (earlier.isPresent()) {
-            return List.of(earlier.get());
+        if (earlier.isPresent() && !retries(plan)) {
+            return List.of(remark(earlier.get()));
         }
         // Other work only delays a plan, whose own obstacle says so.
         if (Consequences.areOfPlainWrite(file, facts) || isHeldBack(plan, facts.image())) {
@@ -119,6 +119,10 @@ public final class PlanApplication {
                                 Phrase.of(
                                         "planfile.differs", new Phrase.FullMoment(file.savedAt())),
                                 new Phrase.Joined("\n", lines)));
+    }
+
+    private boolean retries(PlannedChange plan) {
+        return plan.isRetryable() && earlier.filter(run -> !run.done()).isPresent();
     }
 
     private static boolean isHeldBack(PlannedChange plan, ClusterImage image) {
@@ -152,7 +156,7 @@ public final class PlanApplication {
     /// request; if that fails, the plan does not run.
     Outcome run(PlannedChange plan, StepContext context, Progress progress) {
         try {
-            if (!applied.begin(file, again || begun || plan.resumes())) {
+            if (!applied.begin(file, again || begun || plan.resumes() || retries(plan))) {
                 return Outcome.failed(
                         List.of(remark(applied.of(file).orElse(AppliedPlans.RunRecord.UNKNOWN))));
             }

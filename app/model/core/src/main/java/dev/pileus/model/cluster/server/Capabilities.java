@@ -141,8 +141,19 @@ public final class Capabilities {
         return server.apiExtensions().size();
     }
 
+    /// Returns whether the server runs on IncusOS, which has no shell and no pools in loop files.
+    public boolean runsOnIncusOs() {
+        return server.environment().osName().replace(" ", "").equalsIgnoreCase("IncusOS");
+    }
+
     /// Returns whether MicroCloud can manage servers of a product.
     public static boolean runsUnderMicroCloud(Product product) {
+        return product == Product.LXD;
+    }
+
+    /// Returns whether an outdated daemon of a product may write its version back to the database
+    /// and wait, instead of exiting, as LXD does from 5.21.4 and 6.4 on.
+    public static boolean waitsWhenOutdated(Product product) {
         return product == Product.LXD;
     }
 

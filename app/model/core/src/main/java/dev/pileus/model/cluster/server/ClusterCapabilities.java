@@ -3,6 +3,7 @@ package dev.pileus.model.cluster.server;
 import dev.pileus.api.MemberRole;
 import dev.pileus.api.Product;
 import dev.pileus.api.Server;
+import dev.pileus.base.VersionNumber;
 import java.util.List;
 
 /// The part of [Capabilities] about members, their database roles and cluster healing.
@@ -79,6 +80,22 @@ public final class ClusterCapabilities {
     /// Returns whether a restore refuses a member that answers but has no current heartbeat.
     public boolean restoresByHeartbeat() {
         return !isOurEngine();
+    }
+
+    /// Returns whether a joining daemon reaches the members through the proxy of its environment.
+    /// Incus 6.0.6 and 6.18, and LXD 6.9, no longer do; no extension announces that.
+    public boolean joinsThroughProxy() {
+        var version = VersionNumber.find(server.environment().serverVersion());
+        return switch (server.product()) {
+            case INCUS ->
+                    version.filter(number ->
+                                    number.isAtLeast(6, 18)
+                                            || (number.isAtLeast(6, 0, 6)
+                                                    && !number.isAtLeast(6, 1)))
+                            .isEmpty();
+            case LXD -> version.filter(number -> number.isAtLeast(6, 9)).isEmpty();
+            case PILEUS, UNKNOWN -> false;
+        };
     }
 
     /// Returns whether a failed join can leave a member that is not listed.

@@ -2,6 +2,7 @@ package dev.pileus.model.cluster.state;
 
 import dev.pileus.api.Warning;
 import dev.pileus.model.cluster.ClusterImage;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -89,6 +90,12 @@ public record Availability(Map<Item, State> states) {
 
     public static boolean lacksQemu(ClusterImage image, String member) {
         return find(image, new Item(member, Kind.QEMU, "", "")).equals(Optional.of(State.MISSING));
+    }
+
+    /// Returns whether a warning says that a pool or network is still unavailable on its member.
+    public static boolean isReportedBy(Warning warning) {
+        return List.of(POOL_WARNING, NETWORK_WARNING).contains(warning.type())
+                && !warning.status().equals("resolved");
     }
 
     /// Returns the pools or networks that may have caused a warning. Incus 7 does not name the

@@ -1,5 +1,6 @@
 package dev.pileus.model.join.check;
 
+import dev.pileus.base.IpLiterals;
 import dev.pileus.client.HostAddress;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
@@ -7,6 +8,7 @@ import dev.pileus.model.hosts.Dial;
 import dev.pileus.model.hosts.HostView;
 import dev.pileus.model.join.check.JoinCheck.Topic;
 import dev.pileus.model.join.server.ServerSurvey;
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.Comparator;
 import java.util.List;
@@ -51,14 +53,56 @@ public record AddressChecks(ClusterImage cluster, ServerSurvey server, HostAddre
                 || address.ip().filter(InetAddress::isAnyLocalAddress).isPresent()) {
             return topic.obstacle("addressForeign", text);
         }
+        if (address.ip().filter(this::isOutOfReach).isPresent()) {
+            return topic.obstacle("addressLocal", text);
+        }
         if (server.lacks(address)
                 && !server.image().server().environment().addresses().contains(text)) {
             return topic.unchecked("addressUnknown", text);
         }
         return server.host().listeners().stream()
-                        .anyMatch(listener -> ServerSurvey.covers(listener, address))
+                        .anyMatch(listener -> ServerSurvey.covers(listener.address(), address))
                 ? topic.obstacle("portTaken", text)
                 : topic.fine();
+    }
+
+    /// Checks what an address with a name means on the server, whose daemon listens there, and on a
+    /// member, which connects to it.
+    ///
+    /// @param own the server's host, and `other` the member's, each asked for this address
+    public JoinCheck name(HostView own, String member, HostView other) {
+        var topic = Topic.of("address").comparing(address.toString(), "");
+        var name = address.host();
+        if (own.directory().isEmpty()) {
+            return topic.unchecked("nameUnknown", name);
+        }
+        // A daemon listens on the first IPv4 address of a name.
+        var bound =
+                own.resolved(address).stream()
+                        .min(Comparator.comparing(ip -> !(ip instanceof Inet4Address)));
+        if (bound.isEmpty()) {
+            return topic.obstacle("nameUnresolved", name);
+        }
+        var text = IpLiterals.text(bound.get());
+        if (isOutOfReach(bound.get()) || server.lacks(new HostAddress(text, address.port()))) {
+            return topic.obstacle("nameElsewhere", name, text);
+        }
+        var meant = other.resolved(address);
+        return meant.isEmpty() || meant.contains(bound.get())
+                ? topic.fine()
+                : topic.obstacle(
+                        "nameDiffers", name, text, member, IpLiterals.text(meant.getFirst()));
+    }
+
+    /// Members of one computer, as in the sandbox, do reach a loopback address.
+    private boolean isOutOfReach(InetAddress ip) {
+        return ip.isLinkLocalAddress()
+                || (ip.isLoopbackAddress()
+                        && peers(cluster).stream()
+                                .noneMatch(peer ->
+                                        peer.ip()
+                                                .filter(InetAddress::isLoopbackAddress)
+                                                .isPresent()));
     }
 
     /// Checks the way from the server to the members.

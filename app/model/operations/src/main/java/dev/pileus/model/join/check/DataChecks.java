@@ -7,16 +7,19 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.definitions.PoolSources;
+import dev.pileus.model.hosts.HostView;
 import dev.pileus.model.join.check.JoinCheck.Topic;
 import dev.pileus.model.join.data.DataItem;
 import dev.pileus.model.join.data.DataReturn;
 import dev.pileus.model.join.data.DataReturn.Origin;
+import dev.pileus.model.join.data.HostPaths;
 import dev.pileus.model.join.data.MemberRecords;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -86,6 +89,28 @@ public record DataChecks(
             checks.add(DATA.obstacle("noRescuer"));
         }
         return checks;
+    }
+
+    /// Checks that the host has the files and folders that the returning instances attach.
+    public List<JoinCheck> hostPaths(HostPaths needed, HostView host) {
+        var users = new TreeMap<String, List<String>>();
+        for (var entry : data) {
+            if (entry.origin() != Origin.NOWHERE) {
+                needed.of(entry.item())
+                        .forEach(path ->
+                                users.computeIfAbsent(path, _ -> new ArrayList<>())
+                                        .add(entry.item().title()));
+            }
+        }
+        if (host.directory().isEmpty() && !users.isEmpty()) {
+            return List.of(DATA.unchecked("hostPathsUnknown", JoinCheck.some(users.keySet())));
+        }
+        return users.entrySet().stream()
+                .filter(path -> host.at(path.getKey()).content() == HostView.Content.ABSENT)
+                .map(path ->
+                        DATA.obstacle(
+                                "hostPathMissing", path.getKey(), JoinCheck.some(path.getValue())))
+                .toList();
     }
 
     /// Returns the member that takes a dead one's instances on shared storage; if possible one in

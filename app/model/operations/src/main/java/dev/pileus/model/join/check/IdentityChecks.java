@@ -6,6 +6,11 @@ import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.join.check.JoinCheck.Topic;
 import dev.pileus.model.join.server.JoiningServer;
 import dev.pileus.model.join.token.NewCluster;
+import dev.pileus.model.text.Phrase;
+import dev.pileus.trust.PemCertificates;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.security.interfaces.RSAPublicKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -20,6 +25,8 @@ import java.util.TreeMap;
 public record IdentityChecks(ClusterImage cluster, Server server, String name, boolean replaces) {
     /// Beyond this difference, members misjudge each other's heartbeats.
     private static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(5);
+
+    private static final int MIN_RSA_BITS = 2048;
 
     /// Returns why a server cannot join at all, in which case no other check applies.
     public static Optional<JoinCheck> standing(
@@ -108,6 +115,54 @@ public record IdentityChecks(ClusterImage cluster, Server server, String name, b
             }
         }
         return topic.comparing(shown, "").fine();
+    }
+
+    /// Checks that each side accepts the other's certificate: its dates, and the size of an RSA
+    /// key.
+    ///
+    /// @param now by the cluster's clock
+    public JoinCheck validity(Instant now) {
+        var topic = Topic.of("certificate");
+        for (var own : certificates(server)) {
+            if (!isValid(own, now)) {
+                return topic.obstacle(
+                        "certificateDates",
+                        moment(own.getNotBefore().toInstant()),
+                        moment(own.getNotAfter().toInstant()));
+            }
+            if (own.getPublicKey() instanceof RSAPublicKey key
+                    && key.getModulus().bitLength() < MIN_RSA_BITS) {
+                return topic.obstacle("certificateWeak");
+            }
+        }
+        return certificates(cluster.server()).stream()
+                .filter(shared -> !isValid(shared, now))
+                .findFirst()
+                .map(shared ->
+                        topic.obstacle(
+                                "clusterCertificateDates",
+                                moment(shared.getNotBefore().toInstant()),
+                                moment(shared.getNotAfter().toInstant())))
+                .orElseGet(topic::fine);
+    }
+
+    private static List<X509Certificate> certificates(Server server) {
+        try {
+            return PemCertificates.parse(server.environment().certificate()).stream()
+                    .limit(1)
+                    .toList();
+        } catch (CertificateException untold) {
+            return List.of();
+        }
+    }
+
+    private static boolean isValid(X509Certificate certificate, Instant now) {
+        return !now.isBefore(certificate.getNotBefore().toInstant())
+                && !now.isAfter(certificate.getNotAfter().toInstant());
+    }
+
+    private static Phrase moment(Instant at) {
+        return new Phrase.FullMoment(at);
     }
 
     /// Compares the date of the server's answer with those of two answers of the cluster, before

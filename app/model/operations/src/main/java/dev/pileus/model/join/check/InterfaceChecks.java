@@ -74,6 +74,9 @@ public record InterfaceChecks(ClusterImage cluster, ServerSurvey server, KeyChoi
                 && hasAddress(parent)) {
             results.add(topic.warning("parentInUse", name, parent));
         }
+        if (network.type().equals("bridge")) {
+            results.addAll(new BridgeChecks(server, network, topic).all());
+        }
         return Collections.min(results, Comparator.comparing(JoinCheck::level));
     }
 

@@ -25,6 +25,14 @@ record NewPoolCheck(ServerSurvey server, StoragePool pool, Map<String, String> k
                 .isPresent()) {
             return topic().obstacle("badSize", pool.name());
         }
+        if (source.isEmpty()
+                && !pool.driver().equals("dir")
+                && server.image().capabilities().runsOnIncusOs()) {
+            return topic().obstacle("noLoopFiles", pool.name());
+        }
+        if (takesNameOfZpool(source)) {
+            return topic().obstacle("zpoolExists", pool.name(), PoolSetup.storageName(pool, keys));
+        }
         var disks =
                 new DiskCheck(
                                 server.image().server(),
@@ -48,11 +56,22 @@ record NewPoolCheck(ServerSurvey server, StoragePool pool, Map<String, String> k
         }
         var dataset = server.host().at(HostView.dataset(source)).content();
         if (dataset == Content.UNKNOWN) {
-            return topic().unchecked("namedSource", pool.name(), source);
+            return pool.driver().equals("zfs") && server.host().directory().isPresent()
+                    ? topic().obstacle("zpoolMissing", pool.name(), source.split("/", 2)[0])
+                    : topic().unchecked("namedSource", pool.name(), source);
         }
         return dataset.holdsNothing()
                 ? topic().fine()
                 : topic().obstacle("sourceFull", pool.name(), source);
+    }
+
+    /// Returns whether a new zpool on disks or in a file would get the name of an imported one.
+    private boolean takesNameOfZpool(String source) {
+        var content =
+                server.host().at(HostView.dataset(PoolSetup.storageName(pool, keys))).content();
+        return pool.driver().equals("zfs")
+                && !PoolSources.place(pool, source).isEmpty()
+                && content != Content.UNKNOWN;
     }
 
     private JoinCheck inStateDirectory() {
@@ -73,6 +92,9 @@ record NewPoolCheck(ServerSurvey server, StoragePool pool, Map<String, String> k
         }
         if (state.content() != Content.ABSENT && state.content() != Content.EMPTY) {
             return topic().obstacle("sourceFull", pool.name(), path);
+        }
+        if (server.host().isUnwritable(path)) {
+            return topic().obstacle("folderUnwritable", pool.name(), path);
         }
         // A server creates a missing subvolume, but no missing folder.
         boolean onBtrfs = pool.driver().equals("btrfs") && state.fileSystem().equals("btrfs");

@@ -101,8 +101,17 @@ public record PoolChecks(
                     scanner.apply(RecoveryScan.known(pool.name())),
                     fine);
         } catch (ClientException failure) {
-            return refused(pool, "scanFailed", failure.reason());
+            return unreadable(pool, failure);
         }
+    }
+
+    private PoolSetup unreadable(StoragePool pool, ClientException failure) {
+        return RecoveryScan.staleInstance(failure)
+                .map(key ->
+                        topic(pool)
+                                .obstacle("staleFile", pool.name(), key.title(), failure.reason()))
+                .map(check -> setup(pool, Way.PRESENT, check))
+                .orElseGet(() -> refused(pool, "scanFailed", failure.reason()));
     }
 
     /// Looks for a former member's data. Where the console cannot see whether it is there, only a
@@ -164,7 +173,7 @@ public record PoolChecks(
         try {
             scan = scanner.apply(PoolSetup.definition(pool, own));
         } catch (ClientException failure) {
-            return refused(pool, "scanFailed", failure.reason());
+            return unreadable(pool, failure);
         }
         var source = PoolSources.source(own);
         var recorded = PoolSources.source(records.keys().of(Owner.POOL, pool.name()));

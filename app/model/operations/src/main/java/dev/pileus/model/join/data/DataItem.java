@@ -10,6 +10,7 @@ import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.join.server.RecoveryScan;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -79,6 +80,11 @@ public record DataItem(
                 List.of(),
                 null,
                 null);
+    }
+
+    /// Returns the item as a scan would report it.
+    public RecoveryScan.Volume asFound() {
+        return new RecoveryScan.Volume(type.name().toLowerCase(Locale.ROOT), project, pool, name);
     }
 
     /// Returns a text that tells the item from all others of its member.

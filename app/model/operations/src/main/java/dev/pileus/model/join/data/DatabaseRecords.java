@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,6 +20,12 @@ import java.util.stream.Stream;
 /// @param member `none` on a standalone server
 record DatabaseRecords(ServerApi server, String member) {
     private static final String SEPARATOR = "\037";
+
+    /// The types of devices, by their number in the database.
+    private static final List<String> DEVICE_TYPES =
+            List.of(
+                    "none nic disk unix-char unix-block usb gpu infiniband proxy unix-hotplug tpm pci"
+                            .split(" "));
 
     /// Returns the member's own settings of pools and networks.
     Optional<OwnKeys> keys() {
@@ -97,8 +104,41 @@ JOIN projects p ON p.id = v.project_id JOIN nodes n ON n.id = v.node_id
                         : null);
     }
 
+    /// Returns the own devices of each instance that has any.
+    Optional<Map<InstanceKey, Map<String, Map<String, String>>>> devices() {
+        return select(
+                        List.of("p.name", "i.name", "d.name", "d.type", "c.key", "c.value"),
+"""
+instances_devices d JOIN instances i ON i.id = d.instance_id
+LEFT JOIN instances_devices_config c ON c.instance_device_id = d.id
+JOIN projects p ON p.id = i.project_id JOIN nodes n ON n.id = i.node_id
+""")
+                .map(rows ->
+                        rows.stream()
+                                .collect(
+                                        Collectors.groupingBy(
+                                                row -> new InstanceKey(row.get(0), row.get(1)),
+                                                Collectors.collectingAndThen(
+                                                        Collectors.toList(),
+                                                        DatabaseRecords::devicesIn))));
+    }
+
+    /// Reads rows that end with a device's name and type, and one of its keys with its value.
+    static Map<String, Map<String, String>> devicesIn(List<List<String>> rows) {
+        var devices = new TreeMap<String, Map<String, String>>();
+        for (var row : rows) {
+            var fields = row.subList(row.size() - 4, row.size());
+            var device = devices.computeIfAbsent(fields.get(0), _ -> new TreeMap<>());
+            device.put("type", DEVICE_TYPES.get(Integer.parseInt(fields.get(1))));
+            if (!fields.get(2).isEmpty()) {
+                device.put(fields.get(2), fields.get(3));
+            }
+        }
+        return devices;
+    }
+
     /// Selects the member's rows of tables that include `nodes n`.
-    private Optional<List<List<String>>> select(List<String> columns, String tables) {
+    Optional<List<List<String>>> select(List<String> columns, String tables) {
         var joined =
                 columns.stream()
                         .map(column -> "ifnull(" + column + ", '')")

@@ -1,11 +1,13 @@
 package dev.pileus.model.join.data;
 
 import dev.pileus.api.MemberUpdate;
+import dev.pileus.model.cluster.InstanceKey;
 import dev.pileus.model.join.server.OwnKeys;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -43,6 +45,16 @@ public record MemberRecords(
 
     public boolean hasDataIn(String pool) {
         return items.stream().anyMatch(item -> item.pool().equals(pool));
+    }
+
+    /// Returns the record of an instance in a pool.
+    public Optional<DataItem> instance(InstanceKey key, String pool) {
+        return items.stream()
+                .filter(item ->
+                        item.type() == DataItem.Type.INSTANCE
+                                && item.key().equals(key)
+                                && item.pool().equals(pool))
+                .findFirst();
     }
 
     /// Returns whether an item is an instance with the name, but not the UUID, of a recorded one.

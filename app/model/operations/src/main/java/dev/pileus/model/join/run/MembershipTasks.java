@@ -23,6 +23,7 @@ import dev.pileus.model.join.data.DataReturn.Origin;
 import dev.pileus.model.join.data.MemberRecords;
 import dev.pileus.model.join.data.RecordReader;
 import dev.pileus.model.join.run.JoinJournal.Stage;
+import dev.pileus.model.join.server.WorkingMember;
 import dev.pileus.model.resources.ResourceKinds;
 import dev.pileus.model.resources.stored.StoredObjects;
 import dev.pileus.model.resources.stored.StoredValues;
@@ -126,7 +127,8 @@ public final class MembershipTasks {
         public List<Postcondition> postconditions() {
             return List.of(
                     StoredObjects.member(run.name())
-                            .has(StoredValues.of(run.intent().records().placement())));
+                            .has(StoredValues.of(run.intent().records().placement())),
+                    new WorkingMember(run.name()));
         }
     }
 

@@ -18,6 +18,7 @@ import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.cluster.ClusterDefinitions;
 import dev.pileus.model.cluster.Reads;
 import dev.pileus.model.cluster.server.Capabilities;
+import dev.pileus.model.connections.ClusterConnection;
 import dev.pileus.model.join.data.DataItem;
 import dev.pileus.model.join.data.DataReturn.Origin;
 import dev.pileus.model.join.server.OwnKeys;
@@ -63,7 +64,7 @@ public record PoolAdoption(JoinRun run, List<NewStoragePool> created) implements
                     run.cluster().member(run.name()).isEmpty()
                             && present.containsAll(pools.keySet());
             var sources = List.copyOf(pools.values());
-            boolean canImport = !sources.isEmpty() && prepare(server, sources);
+            boolean canImport = !sources.isEmpty() && prepare(opened, sources);
             if (canImport && !wasTried) {
                 trial.run(sources);
             }
@@ -75,11 +76,13 @@ public record PoolAdoption(JoinRun run, List<NewStoragePool> created) implements
     /// Gives the server the pools and the definitions that their volumes need.
     ///
     /// @return whether it can import the volumes without the cluster
-    private boolean prepare(ServerApi server, List<NewStoragePool> pools) {
+    private boolean prepare(ClusterConnection opened, List<NewStoragePool> pools) {
+        var server = opened.api();
         boolean isUpstream =
                 Capabilities.of(run.cluster().server()).storage().hasUpstreamPoolTables();
         if (isUpstream) {
             run.intent().adopted().forEach(pool -> register(server, pool));
+            pools.forEach(pool -> new StaleFiles(run, opened).mend(pool.name()));
         }
         // A scan names the profiles and networks of a project only once that exists.
         boolean needsCluster = attachesOtherVolumes();

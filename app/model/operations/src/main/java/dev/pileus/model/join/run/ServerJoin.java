@@ -58,7 +58,11 @@ public record ServerJoin(JoinRun run) implements Task, Expecting {
         if (!JoinRun.SETTLING.until(this::hasJoined)) {
             throw new FailedException(
                     Phrase.of("join.here.unknown", run.name()),
-                    Phrase.of("joining.run.unconfirmed"));
+                    new Phrase.Joined(
+                            " ",
+                            List.of(
+                                    Phrase.of("joining.run.unconfirmed"),
+                                    Phrase.of("joining.run.brokenOff"))));
         }
     }
 

@@ -30,6 +30,12 @@ public record RecoveryScan(List<Volume> volumes, List<Dependency> missing) {
 
     private static final Timeouts SCAN_TIMEOUTS = Timeouts.DEFAULT.patient(Duration.ofMinutes(30));
 
+    private static final Pattern MISMATCH =
+            Pattern.compile("Instance \"([^\"]+)\" in project \"([^\"]+)\" has ");
+    private static final Pattern UNPARSED =
+            Pattern.compile(
+                    "Failed parsing backup file \"[^\"]*/(?:([^/]+)_)?([^/_]+)/backup\\.yaml\"");
+
     /// An instance, custom volume or bucket on a disk.
     ///
     /// @param type `container`, `virtual-machine`, `volume` or `bucket`
@@ -128,6 +134,21 @@ public record RecoveryScan(List<Volume> volumes, List<Dependency> missing) {
                                     .map(Dependency::title)
                                     .collect(Collectors.joining(", "))));
         }
+    }
+
+    /// Returns the instance at whose `backup.yaml` a scan has given up, if that was the reason.
+    public static Optional<InstanceKey> staleInstance(ClientException failure) {
+        var mismatch = MISMATCH.matcher(failure.reason());
+        if (mismatch.find()) {
+            return Optional.of(new InstanceKey(mismatch.group(2), mismatch.group(1)));
+        }
+        return UNPARSED.matcher(failure.reason())
+                .results()
+                .findFirst()
+                .map(file ->
+                        new InstanceKey(
+                                Objects.requireNonNullElse(file.group(1), Project.DEFAULT),
+                                file.group(2)));
     }
 
     /// Names a pool that the server knows.

@@ -13,6 +13,7 @@ import dev.pileus.model.change.readback.Expecting;
 import dev.pileus.model.change.readback.Postcondition;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.connections.Connector;
+import dev.pileus.model.join.server.WorkingMember;
 import dev.pileus.model.members.tokens.JoinPlacement;
 import dev.pileus.model.members.tokens.TokenRevocation;
 import dev.pileus.model.resources.stored.StoredObjects;
@@ -204,7 +205,9 @@ record JoinPlan(String key, String name, Task task, List<Remark> obstacles, bool
                             Map.of("failure_domain", placement.failureDomain()),
                             "groups",
                             placement.groups());
-            return List.of(StoredObjects.member(placement.name()).has(place));
+            return List.of(
+                    StoredObjects.member(placement.name()).has(place),
+                    new WorkingMember(placement.name()));
         }
     }
 

@@ -48,11 +48,10 @@ public final class GateRules {
     /// backup.
     public Gates beforePreparation() {
         return ifReadable(() -> {
-            RequestCheck.missingShell(
-                            gates.request(),
-                            survey.image().server().product(),
-                            survey.image().server().environment().osName())
-                    .ifPresent(why -> gates.add(Gate.open(Gate.Kind.CLUSTER, why)));
+            if (survey.image().capabilities().runsOnIncusOs()) {
+                RequestCheck.missingShell(gates.request(), survey.image().server().product())
+                        .ifPresent(why -> gates.add(Gate.open(Gate.Kind.CLUSTER, why)));
+            }
             quorum(List.of());
             if (gates.request().job().updates()) {
                 allReady();

@@ -67,12 +67,9 @@ public final class RequestCheck {
         return problems.stream().map(problem -> new Remark(Tone.DANGER, problem)).toList();
     }
 
-    /// Returns the obstacle if the servers run IncusOS, which has no shell, and the request would
-    /// reach a host or show a default command.
-    static Optional<Phrase> missingShell(RollingRequest request, Product product, String osName) {
-        if (!osName.replace(" ", "").equalsIgnoreCase("IncusOS")) {
-            return Optional.empty();
-        }
+    /// Returns the obstacle for servers without a shell, if the request would reach a host or show
+    /// a default command.
+    static Optional<Phrase> missingShell(RollingRequest request, Product product) {
         var defaults = request.with(HostCommands.usual(product));
         boolean needsShell =
                 !request.members().stream().allMatch(request::isByHand)

@@ -2,6 +2,8 @@ package dev.pileus.model.join.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pileus.api.Json;
+import dev.pileus.api.Network;
 import dev.pileus.client.HostAddress;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.forecast.Scene;
@@ -102,6 +104,61 @@ class JoinChecksTest {
         assertThat(listening.inbound("m1", HostView.NONE).level())
                 .isEqualTo(JoinCheck.Level.UNCHECKED);
         assertThat(listening.outbound().level()).isEqualTo(JoinCheck.Level.UNCHECKED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "127.0.1.1, 10.0.0.4, 'OBSTACLE On the server, host4 means 127.0.1.1'",
+        "10.0.0.99, 10.0.0.99, 'OBSTACLE On the server, host4 means 10.0.0.99'",
+        "10.0.0.4, 10.0.0.5, 'OBSTACLE host4 means 10.0.0.4 on the server, but 10.0.0.5 on m1'",
+        "'', 10.0.0.4, OBSTACLE The server cannot resolve",
+        "10.0.0.4, 10.0.0.4, FINE"
+    })
+    void judgesANameAsTheHostsResolveIt(String own, String other, String expected) {
+        var server = JoinScene.server(true, Map.of(), "resolved host4 " + own);
+        var checks = new AddressChecks(CLUSTER, server, HostAddress.parse("host4"));
+
+        assertThat(
+                        JoinScene.text(
+                                checks.name(
+                                        server.host(),
+                                        "m1",
+                                        new HostView("pileus:resolved host4 " + other))))
+                .startsWith(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "listener 0.0.0.0:53 dnsmasq, OBSTACLE dnsmasq on the server listens on port 53",
+        "listener 127.0.0.53%lo:53 systemd-resolve, ''",
+        "listener [::]:53 unbound, ''",
+        "receiver 0.0.0.0:67 dhcpd, WARNING dhcpd",
+        "receiver 0.0.0.0%virbr0:67 dnsmasq, ''",
+        "lacks DNSMASQ, OBSTACLE The daemon of the server finds no dnsmasq",
+        "lacks IPV6, ''",
+        "dropping forward, WARNING The firewall"
+    })
+    void findsWhatIsInTheWayOfABridge(String line, String expected) {
+        var bridge =
+                Json.mapper()
+                        .convertValue(
+                                Map.of(
+                                        "name",
+                                        "lan",
+                                        "config",
+                                        Map.of("ipv4.address", "10.77.0.1/24")),
+                                Network.class);
+
+        var found =
+                new BridgeChecks(
+                                JoinScene.server(true, Map.of(), line),
+                                bridge,
+                                JoinCheck.Topic.of("network", "lan"))
+                        .all();
+
+        assertThat(found)
+                .hasSize(expected.isEmpty() ? 0 : 1)
+                .allMatch(check -> JoinScene.text(check).startsWith(expected));
     }
 
     @Test

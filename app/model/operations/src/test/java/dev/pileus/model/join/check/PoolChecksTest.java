@@ -298,6 +298,28 @@ class PoolChecksTest {
         assertThat(keys.withoutDefaultSources(cluster, "/srv/incus")).isEqualTo(keys);
     }
 
+    @Test
+    void refusesAZpoolThatTheShellCannotSeeOrWouldDuplicate() {
+        var named =
+                check(
+                        "zfs",
+                        Optional.empty(),
+                        Map.of("pool:data:source", "tank"),
+                        "path UNKNOWN - zfs:tank");
+        var onDisk =
+                check(
+                        "zfs",
+                        Optional.empty(),
+                        Map.of("pool:data:source", "/dev/sdb"),
+                        "path BLANK - /dev/sdb",
+                        "path POOL - zfs:data");
+
+        assertThat(JoinScene.text(named.check()))
+                .startsWith("OBSTACLE The server has no imported zpool tank");
+        assertThat(JoinScene.text(onDisk.check()))
+                .startsWith("OBSTACLE The server has a zpool data already");
+    }
+
     private static Map<String, String> wiping(String source) {
         return Map.of("pool:data:source", source, "pool:data:source.wipe", "true");
     }

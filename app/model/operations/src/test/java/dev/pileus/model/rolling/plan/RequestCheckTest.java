@@ -32,17 +32,14 @@ class RequestCheckTest {
                     default -> cleared.withReboot(usual);
                 };
 
-        assertThat(RequestCheck.missingShell(request.with(oneLeft), Product.INCUS, "IncusOS"))
-                .isPresent();
-        assertThat(RequestCheck.missingShell(request.with(cleared), Product.INCUS, "IncusOS"))
-                .isEmpty();
+        assertThat(RequestCheck.missingShell(request.with(oneLeft), Product.INCUS)).isPresent();
+        assertThat(RequestCheck.missingShell(request.with(cleared), Product.INCUS)).isEmpty();
     }
 
     @Test
     void refusesShellCommandsOnIncusOs() {
         var request = RollingRequest.of(RollingRequest.Job.REBOOT, List.of("m1"), Product.INCUS);
 
-        assertThat(RequestCheck.missingShell(request, Product.INCUS, "IncusOS")).isPresent();
-        assertThat(RequestCheck.missingShell(request, Product.INCUS, "Debian GNU/Linux")).isEmpty();
+        assertThat(RequestCheck.missingShell(request, Product.INCUS)).isPresent();
     }
 }

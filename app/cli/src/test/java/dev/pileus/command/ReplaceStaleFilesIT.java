@@ -1,0 +1,134 @@
+package dev.pileus.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pileus.api.MemberStatus;
+import dev.pileus.testkit.ClusterOptions;
+import dev.pileus.testkit.Incus6Cluster;
+import dev.pileus.testkit.IncusCluster;
+import dev.pileus.testkit.LxdCluster;
+import dev.pileus.testkit.RealBtrfs;
+import dev.pileus.testkit.RealIncus;
+import dev.pileus.testkit.RealIncus6;
+import dev.pileus.testkit.RealLxd;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Replaces a member whose disks are whole, but hold instances with an outdated or damaged
+/// `backup.yaml`, and whose new host lacks a folder.
+@RealBtrfs
+class ReplaceStaleFilesIT {
+    private static final ClusterOptions OPTIONS = ClusterOptions.size(2).inNamespaces();
+
+    @TempDir Path home;
+
+    @Test
+    @RealIncus
+    void onIncus() throws IOException {
+        try (var cluster = IncusCluster.start(OPTIONS)) {
+            bringsAllBack(new JoinSite(cluster, home));
+        }
+    }
+
+    @Test
+    @RealIncus6
+    void onIncus6() throws IOException {
+        try (var cluster = Incus6Cluster.start(OPTIONS)) {
+            bringsAllBack(new JoinSite(cluster, home));
+        }
+    }
+
+    @Test
+    @RealLxd
+    void onLxd() throws IOException {
+        try (var cluster = LxdCluster.start(OPTIONS)) {
+            bringsAllBack(new JoinSite(cluster, home));
+        }
+    }
+
+    private void bringsAllBack(JoinSite site) throws IOException {
+        var share = Path.of(site.folder("share"));
+        createInstances(site, share);
+        var before = settings(site);
+        site.cluster().reinstall("m2");
+        site.cluster().awaitStatus("m2", MemberStatus.OFFLINE);
+        var containers = Path.of(site.folder("m2"), "containers");
+        Files.writeString(containers.resolve("team_cut/backup.yaml"), "");
+        Files.writeString(
+                Files.createDirectory(containers.resolve("stray")).resolve("backup.yaml"), "{");
+        Files.delete(share);
+
+        var request = "replace m2 --server " + site.socket("m2");
+        assertThat(site.plan(4, request))
+                .containsAnyOf("The server has no " + share, "backup.yaml of stray");
+        Files.move(containers.resolve("stray"), containers.resolveSibling("stray"));
+        assertThat(site.plan(4, request))
+                .contains("The server has no %s, which is attached to db".formatted(share));
+        Files.createDirectory(share);
+        assertThat(site.plan(0, request))
+                .contains("is outdated or damaged", "come back as they were");
+
+        // A run that has failed at its first step is simply applied again.
+        assertThat(failsAtFirstStep(site)).contains("Another console is joining");
+        site.apply(0);
+
+        assertThat(settings(site)).isEqualTo(before);
+        assertThat(site.client("exec db -- busybox cat /note")).isEqualTo("ours");
+        site.client("start spare");
+        site.client("start cut --project team");
+        assertThat(site.client("list --all-projects -f csv -c nsL").lines())
+                .contains("db,RUNNING,m2", "spare,RUNNING,m2", "cut,RUNNING,m2");
+    }
+
+    private static String failsAtFirstStep(JoinSite site) {
+        site.clientAt("m2", "profile create pileus-joining");
+        var told = site.apply(1);
+        site.clientAt("m2", "profile delete pileus-joining");
+        return told;
+    }
+
+    private void createInstances(JoinSite site, Path share) {
+        site.createPools();
+        site.client("profile create shared");
+        site.client("profile device add shared data disk path=/data source=" + share);
+        site.cluster()
+                .launch(
+                        "db",
+                        "m2",
+                        "-s",
+                        "files",
+                        "-p",
+                        "default",
+                        "-p",
+                        "shared",
+                        "-c",
+                        "user.note=a;b 'c'");
+        site.cluster().client("exec", "db", "--", "sh", "-c", "echo ours > /note");
+        site.client(
+                site.cluster() instanceof LxdCluster
+                        ? "snapshot db monday"
+                        : "snapshot create db monday");
+        site.client("export db %s --instance-only".formatted(home.resolve("db.tar.gz")));
+        site.client("init busybox original -s fast --target m1 -c limits.memory=64MiB");
+        site.client("config set original user.edited=yes");
+        site.client("copy original spare --target m2");
+        site.client("project create team -c features.images=false -c features.profiles=false");
+        site.client("init busybox cut -s files --target m2 --project team -c limits.cpu=1");
+    }
+
+    private static List<String> settings(JoinSite site) {
+        var shown = new ArrayList<String>();
+        for (var name : List.of("db", "db/monday", "spare", "cut --project team")) {
+            shown.add(
+                    site.client("config show " + name)
+                            .replaceAll(
+                                    "(?m)^ *(volatile\\.(?!uuid:)|created_at|expires_at).*\n", ""));
+        }
+        return shown;
+    }
+}
