@@ -77,6 +77,12 @@ class OutageDrillIT {
         faults.put("untrusted", PlantedOutages::untrusted);
         faults.put("expired", PlantedOutages::expiredCertificate);
         faults.put("gone", PlantedOutages::lostAddress);
+        faults.put("suspended", PlantedOutages::suspendedDaemon);
+        faults.put("readonly", PlantedOutages::readOnlyDisk);
+        if (chosen != BareDaemon.ENGINE) {
+            faults.put("key", PlantedOutages::foreignKey);
+        }
+        faults.put("empty", PlantedOutages::emptyStateDirectory);
         faults.put("full", PlantedOutages::fullDisk);
         try (var started = SeparateHosts.withSystemd(chosen)) {
             var outages = new PlantedOutages(started, chosen, home);

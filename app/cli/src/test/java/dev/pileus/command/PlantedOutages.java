@@ -202,6 +202,54 @@ final class PlantedOutages {
         drill.finish();
     }
 
+    void suspendedDaemon() {
+        shell(c, "systemctl kill --kill-who=main --signal=STOP " + daemon.unit());
+        shell(c, drill.expect("srv-c DAEMON_HUNG").at("/members/2/causes/0/command").asString());
+        drill.expectHealthy();
+    }
+
+    void readOnlyDisk() throws Exception {
+        whileStopped(c, "mount --bind -o ro database database");
+        assertThat(drill.expect("srv-c DISK_READ_ONLY").path("ways_out")).isEmpty();
+        shell(c, "systemctl stop %s; umount -l database".formatted(daemon.unit()));
+        restart(c);
+        drill.finish();
+    }
+
+    void foreignKey() throws Exception {
+        shell(c, "cp -p server.key /root");
+        c.write(
+                daemon.directory() + "/server.key",
+                IdentityPem.of(certificate(Instant.now())).key());
+        whileStopped(c, "true");
+        var answer = drill.expect("srv-c START_FAILS");
+        assertThat(answer.at("/members/2/causes/0/evidence").toString()).contains("does not match");
+        assertThat(answer.at("/ways_out/0/recommended").asBoolean(false)).isFalse();
+        whileStopped(c, "cp -p /root/server.key .");
+        drill.finish();
+    }
+
+    /// The state directory lies on a disk that is missing, and then the host is as if reinstalled.
+    void emptyStateDirectory() throws Exception {
+        var files = "database server.crt server.key cluster.crt cluster.key";
+        shell(
+                c,
+                "echo LABEL=state %s ext4 nofail >> /etc/fstab"
+                        .formatted(daemon.directory() + "/database"));
+        whileStopped(c, "mkdir /root/state; mv %s /root/state".formatted(files));
+        drill.expect("srv-c DISK_MISSING");
+        shell(c, "systemctl stop %s; sed -i /^LABEL=state/d /etc/fstab".formatted(daemon.unit()));
+        restart(c);
+        c.awaitDaemon();
+        c.incus("config", "set", "core.https_address=:8443").output();
+        var answer = drill.expect("srv-c NOT_THE_MEMBER");
+        assertThat(answer.at("/members/2/causes/0/next").asString())
+                .contains("pileus plan replace srv-c");
+        assertThat(answer.path("ways_out")).isEmpty();
+        whileStopped(c, "rm -rf %s; mv /root/state/* .".formatted(files));
+        drill.finish();
+    }
+
     void updateWithDeadMember() throws Exception {
         daemon.update(a);
         daemon.update(b);

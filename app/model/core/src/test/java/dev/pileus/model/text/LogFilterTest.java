@@ -26,6 +26,9 @@ class LogFilterTest {
                 "GET https://m1:8443/1.0/operations/0b6f1c0e-7a52-4f0b-9a3c-5d1e2f3a4b5c failed",
                 "ssh fails: root@m1: Permission denied (publickey,password).",
                 "Started Pileus 0.6.0-SNAPSHOT+1a2b3c4d-5e6f7a8b, Linux 6.6.87.2-microsoft-standard-WSL2",
+                "Error: failed to load TLS certificate: tls: private key does not match public key",
+                "Error: Failed to generate key: read /dev/urandom: no such device",
+                "incus.service: Failed to determine group credentials: No such process",
                 "接続できません。"
             })
     void keepsFramesAndTheLinesOfCauses(String line) {
@@ -47,6 +50,12 @@ class LogFilterTest {
     void shortensAFingerprint(String form) {
         assertThat(LogFilter.text(form.replace("#", "0a".repeat(32))))
                 .isEqualTo(form.replace("#", "0a".repeat(6)));
+    }
+
+    @Test
+    void cutsASingleWordAfterAFailedKey() {
+        assertThat(LogFilter.text("Failed to parse key: hunter2"))
+                .isEqualTo("Failed to parse key: …");
     }
 
     @Test

@@ -26,7 +26,9 @@ final class CertificateDiffersCause implements OutageCause {
                 .filter(shown -> !shown.equals(expected))
                 // Without the host, the certificate may be that of a proxy or of another program on
                 // that port.
-                .filter(shown -> member.state().isPresent() || isOfDaemon(shown))
+                .filter(shown ->
+                        member.state().isPresent()
+                                || (isOfDaemon(shown) && !isNewer(shown, expected)))
                 .map(shown ->
                         found(
                                 member,
@@ -34,6 +36,22 @@ final class CertificateDiffersCause implements OutageCause {
                                         "diagnosis.evidence.differs",
                                         Fingerprint.of(shown).shortForm(),
                                         Fingerprint.of(expected).shortForm())));
+    }
+
+    /// Returns whether a member presents what a reinstalled host would: a daemon's own certificate,
+    /// made after that of the cluster.
+    static boolean suggestsReinstallation(MemberReading member, ClusterEvidence cluster) {
+        return member.certificate()
+                .filter(shown ->
+                        isOfDaemon(shown)
+                                && cluster.certificate()
+                                        .filter(expected -> isNewer(shown, expected))
+                                        .isPresent())
+                .isPresent();
+    }
+
+    private static boolean isNewer(X509Certificate shown, X509Certificate expected) {
+        return shown.getNotBefore().after(expected.getNotBefore());
     }
 
     private static boolean isOfDaemon(X509Certificate shown) {

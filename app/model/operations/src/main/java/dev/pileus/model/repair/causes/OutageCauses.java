@@ -12,6 +12,11 @@ import java.util.List;
 public final class OutageCauses {
     public static final OutageCause LEFT_OUT = new LeftOutCause();
     public static final OutageCause SHUT_DOWN = new ShutDownCause();
+    public static final OutageCause NOT_THE_MEMBER = new NotTheMemberCause();
+    public static final OutageCause DISK_MISSING = new DiskMissingCause();
+    public static final OutageCause START_FAILS = new StartFailsCause();
+    public static final OutageCause DAEMON_HUNG = new DaemonHungCause();
+    public static final OutageCause NOT_LISTENING = new NotListeningCause();
     public static final OutageCause HOST_UNREACHABLE = new HostUnreachableCause();
     public static final OutageCause ADDRESS_GONE = new AddressGoneCause();
     public static final OutageCause DATABASE_DAMAGED = new DatabaseDamagedCause();
@@ -23,20 +28,31 @@ public final class OutageCauses {
 
     public static final OutageCause UNKNOWN = new UnknownCause();
 
+    /// Why the server at a member's address is not the member. Nothing else about it then counts.
+    private static final List<OutageCause> ABSENCES = List.of(DISK_MISSING, NOT_THE_MEMBER);
+
     /// The faults of a member itself, in the order in which they should be mended.
     private static final List<OutageCause> FAULTS =
             List.of(
                     HOST_UNREACHABLE,
+                    new DiskReadOnlyCause(),
                     new DiskFullCause(),
                     ADDRESS_GONE,
+                    new NameWrongCause(),
                     new AddressTakenCause(),
+                    new ClockWrongCause(),
                     DATABASE_DAMAGED,
                     VERSION_BEHIND,
                     CERTIFICATE_EXPIRED,
                     CERTIFICATE_DIFFERS,
                     new NotTrustedCause(),
+                    DAEMON_HUNG,
+                    NOT_LISTENING,
                     new CutOffCause(),
-                    DAEMON_STOPPED);
+                    START_FAILS,
+                    DAEMON_STOPPED,
+                    new LogDamagedCause(),
+                    new UnavailableCause());
 
     /// What is said of a member without a fault. The first that applies counts.
     private static final List<OutageCause> OTHERWISE =
@@ -90,6 +106,12 @@ public final class OutageCauses {
 
     private static List<OutageFinding> faults(MemberReading member, ClusterEvidence cluster) {
         var findings = new ArrayList<OutageFinding>();
+        for (var cause : ABSENCES) {
+            cause.find(member, cluster).ifPresent(findings::add);
+            if (!findings.isEmpty()) {
+                return findings;
+            }
+        }
         for (var cause : FAULTS) {
             if (!cause.isSymptom() || !explains(findings)) {
                 cause.find(member, cluster).ifPresent(findings::add);

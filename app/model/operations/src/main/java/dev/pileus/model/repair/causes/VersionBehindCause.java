@@ -3,6 +3,7 @@ package dev.pileus.model.repair.causes;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.model.repair.evidence.ClusterEvidence;
 import dev.pileus.model.repair.evidence.DaemonLog;
+import dev.pileus.model.repair.evidence.HostState;
 import dev.pileus.model.repair.evidence.MemberReading;
 import dev.pileus.model.text.Phrase;
 import java.util.Optional;
@@ -27,6 +28,7 @@ final class VersionBehindCause implements OutageCause {
                 .or(() -> said(member))
                 .or(() -> listed(member))
                 .or(() -> outrun(member, cluster))
+                .or(() -> older(member, cluster))
                 .map(evidence -> found(member, evidence));
     }
 
@@ -50,6 +52,31 @@ final class VersionBehindCause implements OutageCause {
                                 && LISTED.matcher(entry.message()).find())
                 .map(entry ->
                         Phrase.of("diagnosis.evidence.listed", entry.status(), entry.message()));
+    }
+
+    /// LXD 5.21.4 and 6.4 and later wait, instead of exiting, if they are older than the others.
+    private static Optional<Phrase> older(MemberReading member, ClusterEvidence cluster) {
+        var own = member.state().flatMap(HostState::version).orElse(null);
+        if (own == null || OutageCauses.AWAITS_UPDATE.find(member, cluster).isEmpty()) {
+            return Optional.empty();
+        }
+        for (var other : cluster.witnesses()) {
+            var newer =
+                    other.state()
+                            .flatMap(HostState::version)
+                            .filter(version ->
+                                    !own.isAtLeast(
+                                            version.major(), version.minor(), version.patch()));
+            if (newer.isPresent()) {
+                return Optional.of(
+                        Phrase.of(
+                                "diagnosis.evidence.older",
+                                own.toString(),
+                                other.name(),
+                                newer.get().toString()));
+            }
+        }
+        return Optional.empty();
     }
 
     private static Optional<Phrase> outrun(MemberReading member, ClusterEvidence cluster) {

@@ -52,7 +52,8 @@ public record ClusterDiagnosis(
                                 .thenComparing(member -> !member.reading().responds())
                                 .thenComparing(member ->
                                         member.has(OutageCauses.UNKNOWN)
-                                                || member.has(OutageCauses.DATABASE_DAMAGED))
+                                                || member.has(OutageCauses.DATABASE_DAMAGED)
+                                                || member.has(OutageCauses.NOT_THE_MEMBER))
                                 .thenComparing(member -> !member.has(OutageCauses.DAEMON_STOPPED)))
                 .toList();
     }

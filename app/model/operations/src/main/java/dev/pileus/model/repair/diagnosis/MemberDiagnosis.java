@@ -12,6 +12,7 @@ import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Why one member is down, or that it is not.
 ///
@@ -80,6 +81,16 @@ public record MemberDiagnosis(MemberReading reading, List<OutageFinding> finding
                         Tone.NEUTRAL,
                         Phrase.of("diagnosis.member.asking"),
                         EvidenceTexts.port(reading));
+    }
+
+    /// Returns whether the cause is one that only the log can explain further.
+    public boolean needsLog() {
+        return Stream.of(
+                        OutageCauses.UNKNOWN,
+                        OutageCauses.DAEMON_STOPPED,
+                        OutageCauses.START_FAILS,
+                        OutageCauses.NOT_LISTENING)
+                .anyMatch(this::has);
     }
 
     /// Returns the last lines of the daemon's log; empty if its host was not read.

@@ -10,6 +10,8 @@ import dev.pileus.client.HostAddress;
 import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.cluster.Reads;
 import dev.pileus.model.cluster.Trouble;
+import dev.pileus.model.cluster.server.Capabilities;
+import dev.pileus.model.cluster.state.Availability;
 import dev.pileus.model.cluster.work.ShutdownRecord;
 import dev.pileus.model.cluster.work.WorkRecords;
 import dev.pileus.model.connections.ClusterConnection;
@@ -141,7 +143,8 @@ public final class ConnectionEvidence implements EvidenceSource {
         if (working.isPresent()) {
             entry = working.get().getKey();
             return Roster.ofCluster(working.get().getValue(), trusted(), time.instant())
-                    .with(shutdown());
+                    .with(shutdown())
+                    .with(reports());
         }
         if (refusal != null) {
             throw new StepPlan.FailedException(refusal);
@@ -160,6 +163,16 @@ public final class ConnectionEvidence implements EvidenceSource {
         Reads.attempt(() -> ports.at(entry).profiles().list(Project.DEFAULT))
                 .ifPresent(profiles -> note.keep(WorkRecords.among(profiles).shutdown()));
         return note.read();
+    }
+
+    private Roster.Reports reports() {
+        var server = ports.at(entry);
+        return new Roster.Reports(
+                Reads.attempt(server.warnings()::list).orElse(List.of()).stream()
+                        .filter(Availability::isReportedBy)
+                        .toList(),
+                Reads.attempt(() -> Capabilities.of(server.server().get()).runsOnIncusOs())
+                        .orElse(false));
     }
 
     private List<Endpoint> entries(Roster known) {

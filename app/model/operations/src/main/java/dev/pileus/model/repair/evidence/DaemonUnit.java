@@ -1,10 +1,13 @@
 package dev.pileus.model.repair.evidence;
 
 import dev.pileus.base.ShellWords;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// The systemd service that runs a member's daemon.
 ///
@@ -15,13 +18,25 @@ import java.util.Optional;
 /// @param restarted whether systemd has made that start by itself, after a failure
 /// @param exitStatus the exit code or signal of its main process; `0` if it runs, or has ended in
 ///   order
+/// @param failedAtStart whether the main process has exited with an error soon after its start
 public record DaemonUnit(
         String name,
         String state,
         boolean hasProcess,
         String invocation,
         boolean restarted,
-        String exitStatus) {
+        String exitStatus,
+        boolean failedAtStart,
+        boolean isMasked) {
+    /// How long a daemon may take to start.
+    static final Duration START_TIME = Duration.ofMinutes(2);
+
+    /// The `ExecMainCode` of a process that has ended by itself.
+    private static final String EXITED = "1";
+
+    /// Success, and SIGTERM as a signal and as the exit code of Java.
+    private static final Set<String> ORDERLY = Set.of("0", "15", "143");
+
     /// The units that stop the instances when their host goes down, and that stop with the daemon's
     /// socket.
     private static final Map<String, String> COMPANIONS =
@@ -47,7 +62,24 @@ public record DaemonUnit(
                                 !values.getOrDefault("MainPID", "0").equals("0"),
                                 values.getOrDefault("InvocationID", ""),
                                 !values.getOrDefault("NRestarts", "0").equals("0"),
-                                values.getOrDefault("ExecMainStatus", "0")));
+                                values.getOrDefault("ExecMainStatus", "0"),
+                                failedAtStart(values),
+                                "masked".equals(values.get("LoadState"))));
+    }
+
+    private static boolean failedAtStart(Map<String, String> values) {
+        long microseconds =
+                Long.parseLong(values.getOrDefault("ExecMainExitTimestampMonotonic", "0"))
+                        - Long.parseLong(
+                                values.getOrDefault("ExecMainStartTimestampMonotonic", "0"));
+        return EXITED.equals(values.get("ExecMainCode"))
+                && !ORDERLY.contains(values.getOrDefault("ExecMainStatus", "0"))
+                && Duration.of(microseconds, ChronoUnit.MICROS).compareTo(START_TIME) < 0;
+    }
+
+    /// Returns whether the main process has failed or was killed.
+    public boolean hasFailed() {
+        return !ORDERLY.contains(exitStatus);
     }
 
     /// Returns whether systemd has started the daemon again after a failure, or is about to.
@@ -81,9 +113,23 @@ public record DaemonUnit(
         return "systemctl %s --no-block %s".formatted(isSnap() ? "reload" : "restart", name);
     }
 
-    /// Returns the command that restarts a daemon that may hang.
-    public String forcedRestartCommand() {
-        return forced(restartCommand());
+    /// Returns the command that restarts a daemon that may hang. The snap's main process is a
+    /// script, and older LXD ignores its signal until the start has finished.
+    ///
+    /// @param pid the daemon's own process
+    public String forcedRestartCommand(Optional<Long> pid) {
+        if (!isSnap()) {
+            return forced(restartCommand());
+        }
+        // The reload waits for the end of the daemon, and systemd then starts the unit again.
+        return pid.map(daemon ->
+                        """
+                        %2$s || exit
+                        for second in $(seq 15); do [ -e /proc/%1$d ] || exit 0; sleep 1; done
+                        [ "$(cat /proc/%1$d/comm)" != lxd ] || kill -KILL %1$d\
+                        """
+                                .formatted(daemon, restartCommand()))
+                .orElseGet(this::restartCommand);
     }
 
     /// Returns the command that stops a daemon that may hang. Only the snap stops its instances.

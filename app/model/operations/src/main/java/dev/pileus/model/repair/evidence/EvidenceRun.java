@@ -1,5 +1,6 @@
 package dev.pileus.model.repair.evidence;
 
+import dev.pileus.api.ClusterMember;
 import dev.pileus.api.MemberStatus;
 import dev.pileus.base.Deadline;
 import dev.pileus.client.HostAddress;
@@ -40,6 +41,9 @@ public final class EvidenceRun {
 
     /// How many members that are up are read for comparison.
     private static final int WITNESSES = 3;
+
+    /// The most members that are up whose copies of the database are looked at.
+    private static final int MOST_COPIES = 10;
 
     /// How many members in each state a host tries to connect to.
     private static final int MOST_PEERS = 8;
@@ -152,6 +156,12 @@ public final class EvidenceRun {
         return Stream.of(
                         votersFirst(reading -> wanted.test(reading.name())),
                         votersFirst(MemberReading::isUp).limit(WITNESSES),
+                        votersFirst(reading ->
+                                        reading.isUp()
+                                                && reading.listed()
+                                                        .filter(ClusterMember::database)
+                                                        .isPresent())
+                                .limit(MOST_COPIES),
                         votersFirst(reading -> !reading.isUp() && reading.listens())
                                 .limit(MOST_LISTENING),
                         votersFirst(reading -> !reading.listens())

@@ -76,11 +76,19 @@ record HostReader(Hosts hosts) {
 
     static HostReading identified(HostState state, HostAddress address, String directory) {
         boolean hasAddress =
-                address.ip()
-                        .filter(ip -> !ip.isLoopbackAddress())
-                        .filter(state.addresses()::contains)
-                        .isPresent();
+                Stream.concat(address.ip().stream(), state.resolved().stream())
+                        .anyMatch(ip -> !ip.isLoopbackAddress() && state.addresses().contains(ip));
         var own = state.ownAddresses();
+        if (hasAddress && state.directory().isEmpty()) {
+            return state.unmounted()
+                    .map(path ->
+                            new Unread(
+                                    Reach.UNMOUNTED,
+                                    Phrase.of("diagnosis.evidence.unmounted", path)))
+                    .orElse(
+                            new Unread(
+                                    Reach.BLANK, Phrase.of("diagnosis.evidence.blank", directory)));
+        }
         // A damaged database may no longer hold the address.
         if (own.contains(address) || (own.isEmpty() && hasAddress)) {
             return state;

@@ -12,9 +12,17 @@ public sealed interface HostReading permits HostState, HostReading.Unread {
     /// Whether a host responded at all.
     enum Reach {
         RESPONDS,
+        /// It responds and has the member's address, but no database.
+        BLANK,
+        /// It has no database, since the disk for that is not mounted.
+        UNMOUNTED,
         SILENT,
         UNKNOWN
     }
 
-    record Unread(Reach reach, Phrase reason) implements HostReading {}
+    record Unread(Reach reach, Phrase reason) implements HostReading {
+        boolean responds() {
+            return reach != Reach.SILENT && reach != Reach.UNKNOWN;
+        }
+    }
 }

@@ -3,6 +3,7 @@ package dev.pileus.model.repair.evidence;
 import dev.pileus.api.Product;
 import dev.pileus.base.PackagedText;
 import dev.pileus.base.ShellWords;
+import dev.pileus.base.VersionNumber;
 import dev.pileus.client.HostAddress;
 import dev.pileus.model.hosts.Dial;
 import dev.pileus.model.hosts.OwnAddress;
@@ -40,6 +41,12 @@ public final class HostState implements HostReading {
     ///
     /// @param host the bound address as `ss` prints it
     public record Listener(String host, String program, long pid) {}
+
+    /// The daemon's process.
+    ///
+    /// @param isSuspended whether a signal or a debugger has stopped it
+    /// @param hasStarted whether it has had the time that a start takes
+    public record DaemonProcess(long pid, boolean isSuspended, boolean hasStarted) {}
 
     public HostState(String output) {
         output.lines()
@@ -99,6 +106,53 @@ public final class HostState implements HostReading {
     /// Returns the process that has the member's database open.
     public Optional<Long> pid() {
         return number("pid");
+    }
+
+    public Optional<DaemonProcess> process() {
+        return all("process").stream()
+                .filter(line -> line.matches("\\S -?\\d{1,12}"))
+                .findFirst()
+                .flatMap(line ->
+                        pid().map(pid ->
+                                new DaemonProcess(
+                                        pid,
+                                        line.matches("[Tt] .*"),
+                                        Long.parseLong(line.substring(2))
+                                                > DaemonUnit.START_TIME.toSeconds())));
+    }
+
+    /// Returns the version of a running LXD, which does not tell it while it waits for an update.
+    public Optional<VersionNumber> version() {
+        return VersionNumber.find(String.join(" ", all("version")));
+    }
+
+    /// Returns the time by the host's clock at which it was read.
+    public Instant time() {
+        return log.readAt();
+    }
+
+    /// Returns a disk that the state directory is meant to lie on, and that is not mounted.
+    public Optional<String> unmounted() {
+        return all("unmounted").stream().findFirst();
+    }
+
+    /// Returns a path of the database that root cannot write to.
+    public Optional<String> readOnly() {
+        return all("readonly").stream().findFirst();
+    }
+
+    public boolean lacksLocalDatabase() {
+        return all("local").contains("MISSING");
+    }
+
+    /// Returns whether the disk fails to deliver the local database.
+    public boolean hasUnreadableDisk() {
+        return all("local").contains("UNREADABLE");
+    }
+
+    /// Returns the parts of the Raft log that the daemon has set aside as damaged.
+    public List<String> corruptFiles() {
+        return all("corrupt");
     }
 
     public Optional<DaemonUnit> unit() {
@@ -166,7 +220,16 @@ public final class HostState implements HostReading {
 
     /// Returns the IP addresses of the host's interfaces.
     public List<InetAddress> addresses() {
-        return all("address").stream()
+        return ips("address");
+    }
+
+    /// Returns what the member's address means on the host, if it is a name.
+    public List<InetAddress> resolved() {
+        return ips("resolved");
+    }
+
+    private List<InetAddress> ips(String key) {
+        return all(key).stream()
                 .flatMap(text -> HostAddress.tryParse(text).flatMap(HostAddress::ip).stream())
                 .toList();
     }

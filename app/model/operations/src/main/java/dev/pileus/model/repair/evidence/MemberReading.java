@@ -5,6 +5,7 @@ import dev.pileus.api.MemberStatus;
 import dev.pileus.client.HostAddress;
 import dev.pileus.model.hosts.Dial;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
+import dev.pileus.model.text.Phrase;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
@@ -61,6 +62,13 @@ public record MemberReading(
         return host instanceof HostState state ? Optional.of(state) : Optional.empty();
     }
 
+    /// Returns why the host was not read, if that has this kind of reason.
+    public Optional<Phrase> unread(HostReading.Reach reach) {
+        return host instanceof HostReading.Unread unread && unread.reach() == reach
+                ? Optional.of(unread.reason())
+                : Optional.empty();
+    }
+
     /// Returns how a connection from this member's host to another member has ended, if it was
     /// tried.
     public Optional<Dial> dial(MemberReading other) {
@@ -107,7 +115,7 @@ public record MemberReading(
         return isUp()
                 || port.responds()
                 || !(host instanceof HostReading.Unread unread)
-                || unread.reach() == HostReading.Reach.RESPONDS;
+                || unread.responds();
     }
 
     /// Returns the cluster certificate that the daemon presents, or else the one that it would

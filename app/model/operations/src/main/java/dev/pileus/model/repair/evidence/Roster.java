@@ -1,6 +1,7 @@
 package dev.pileus.model.repair.evidence;
 
 import dev.pileus.api.ClusterMember;
+import dev.pileus.api.Warning;
 import dev.pileus.model.cluster.work.ShutdownRecord;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
 import dev.pileus.model.text.Phrase;
@@ -22,7 +23,8 @@ public record Roster(
         List<DatabaseMember> members,
         Map<String, ClusterMember> listed,
         Set<String> trusted,
-        Optional<ShutdownRecord> shutdown) {
+        Optional<ShutdownRecord> shutdown,
+        Reports reports) {
     public Roster {
         members = List.copyOf(members);
         listed = Map.copyOf(listed);
@@ -39,6 +41,18 @@ public record Roster(
         ADDRESSES
     }
 
+    /// What a working cluster tells besides its members.
+    ///
+    /// @param unavailable its warnings about pools and networks that a member cannot use
+    /// @param onIncusOs whether the hosts have no shell
+    public record Reports(List<Warning> unavailable, boolean onIncusOs) {
+        public static final Reports NONE = new Reports(List.of(), false);
+
+        public Reports {
+            unavailable = List.copyOf(unavailable);
+        }
+    }
+
     public static Roster ofCluster(List<ClusterMember> members, Set<String> trusted, Instant at) {
         var listed =
                 members.stream()
@@ -47,15 +61,26 @@ public record Roster(
                                         ClusterMember::serverName,
                                         member -> member,
                                         (first, _) -> first));
-        return new Roster(Source.CLUSTER, at, entries(members), listed, trusted, Optional.empty());
+        return new Roster(
+                Source.CLUSTER,
+                at,
+                entries(members),
+                listed,
+                trusted,
+                Optional.empty(),
+                Reports.NONE);
     }
 
     public static Roster of(Source source, Instant at, List<DatabaseMember> members) {
-        return new Roster(source, at, members, Map.of(), Set.of(), Optional.empty());
+        return new Roster(source, at, members, Map.of(), Set.of(), Optional.empty(), Reports.NONE);
     }
 
     public Roster with(Optional<ShutdownRecord> known) {
-        return new Roster(source, at, members, listed, trusted, known);
+        return new Roster(source, at, members, listed, trusted, known, reports);
+    }
+
+    public Roster with(Reports read) {
+        return new Roster(source, at, members, listed, trusted, shutdown, read);
     }
 
     static List<DatabaseMember> entries(List<ClusterMember> members) {

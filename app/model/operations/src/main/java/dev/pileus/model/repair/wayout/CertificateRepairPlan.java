@@ -42,6 +42,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Puts one valid cluster certificate on the members through their hosts: the cluster's own if it
 /// is valid, and otherwise a new one. The key travels on standard input and output only.
@@ -69,8 +70,12 @@ record CertificateRepairPlan(HostRepairSteps shared, Optional<ClientIdentity> fr
                 evidence.certificate().filter(evidence::hasExpired).isPresent()
                         ? diagnosis.members().stream()
                                 .filter(member ->
-                                        !member.has(OutageCauses.HOST_UNREACHABLE)
-                                                && !member.has(OutageCauses.LEFT_OUT))
+                                        Stream.of(
+                                                        OutageCauses.HOST_UNREACHABLE,
+                                                        OutageCauses.LEFT_OUT,
+                                                        OutageCauses.NOT_THE_MEMBER,
+                                                        OutageCauses.DISK_MISSING)
+                                                .noneMatch(member::has))
                         : differing.stream();
         return Optional.of(
                 new WayOut(

@@ -50,6 +50,7 @@ record DaemonStartPlan(HostRepairSteps shared) implements WayOutPlan {
         return finding.tone() != Tone.DANGER
                 || Stream.of(
                                 OutageCauses.DAEMON_STOPPED,
+                                OutageCauses.START_FAILS,
                                 OutageCauses.DATABASE_DAMAGED,
                                 OutageCauses.VERSION_BEHIND)
                         .anyMatch(finding::is);

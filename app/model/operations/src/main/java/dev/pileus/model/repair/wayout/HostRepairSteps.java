@@ -13,6 +13,7 @@ import dev.pileus.model.change.readback.ResultFinding;
 import dev.pileus.model.hosts.AdminCommands;
 import dev.pileus.model.hosts.HostReply;
 import dev.pileus.model.hosts.HostTarget;
+import dev.pileus.model.repair.causes.OutageCauses;
 import dev.pileus.model.repair.database.ManualCommands;
 import dev.pileus.model.repair.diagnosis.ClusterDiagnosis;
 import dev.pileus.model.repair.diagnosis.DiagnosisService;
@@ -153,9 +154,11 @@ public record HostRepairSteps(WayOut way, DiagnosisService service, ClusterDiagn
     /// Returns the command that restarts a daemon. One that serves is never killed, since it may be
     /// finishing operations.
     public static String restart(MemberReading member) {
-        var unit = member.state().flatMap(HostState::unit).orElseThrow();
-        boolean patient = member.version().isPresent() || unit.isSnap();
-        return patient ? unit.restartCommand() : unit.forcedRestartCommand();
+        var state = member.state().orElseThrow();
+        var unit = state.unit().orElseThrow();
+        return member.version().isPresent()
+                ? unit.restartCommand()
+                : unit.forcedRestartCommand(state.pid());
     }
 
     /// Returns how the cluster differs now, if the reason for the plan has gone.
@@ -257,10 +260,11 @@ public record HostRepairSteps(WayOut way, DiagnosisService service, ClusterDiagn
             return found.stream()
                             .filter(expected.negate())
                             .anyMatch(member ->
-                                    member.reading()
-                                            .state()
-                                            .filter(HostState::isStopped)
-                                            .isPresent())
+                                    member.has(OutageCauses.START_FAILS)
+                                            || member.reading()
+                                                    .state()
+                                                    .filter(HostState::isStopped)
+                                                    .isPresent())
                     ? Outlook.STOPPED
                     : Outlook.PENDING;
         }
@@ -271,10 +275,24 @@ public record HostRepairSteps(WayOut way, DiagnosisService service, ClusterDiagn
                 case UP -> ResultFinding.holds(summary);
                 case WAITS_FOR_OTHERS -> ResultFinding.noted(summary);
                 case STOPPED ->
-                        ResultFinding.differs(Phrase.of("diagnosis.result.stopped"), summary);
+                        ResultFinding.differs(Phrase.of("diagnosis.result.stopped"), causes(now));
                 case PENDING ->
-                        ResultFinding.notConfirmed(Phrase.of("diagnosis.result.pending"), summary);
+                        ResultFinding.notConfirmed(
+                                Phrase.of("diagnosis.result.pending"), causes(now));
             };
+        }
+
+        /// Returns the evidence and the next step for the first member that is not back.
+        private Phrase causes(ClusterDiagnosis now) {
+            return members.stream()
+                    .flatMap(name -> now.member(name).stream())
+                    .filter(expected.negate())
+                    .flatMap(member -> member.findings().stream())
+                    .findFirst()
+                    .<Phrase>map(cause ->
+                            new Phrase.Joined(
+                                    " ", List.of(cause.evidence().getLast(), cause.next())))
+                    .orElse(now.summary().sentences());
         }
     }
 }

@@ -6,6 +6,7 @@ import dev.pileus.model.change.Affected;
 import dev.pileus.model.change.Effect;
 import dev.pileus.model.change.MicroCloud;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.cluster.server.Capabilities;
 import dev.pileus.model.repair.causes.OutageCauses;
 import dev.pileus.model.repair.diagnosis.ClusterDiagnosis;
 import dev.pileus.model.repair.diagnosis.MemberDiagnosis;
@@ -24,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Ends an update's wait for dead members, by giving their rows the version of the others. They
-/// stay members, with their instances, and refuse to start until they have that version too.
+/// stay members, with their instances, and serve nothing until they have that version too.
 record UpdateContinuationPlan(HostRepairSteps shared) implements WayOutPlan {
 
     /// Offers the way only if no member that is waited for shows a sign of life, to this computer
@@ -111,6 +112,13 @@ record UpdateContinuationPlan(HostRepairSteps shared) implements WayOutPlan {
     @Override
     public Remark result() {
         return new Remark(Tone.CAUTION, text("done"), text("afterwards"));
+    }
+
+    @Override
+    public List<Remark> cautions() {
+        return Capabilities.waitsWhenOutdated(HostRepairSteps.commands(host()).product())
+                ? List.of(new Remark(Tone.CAUTION, text("updateFirst"), text("updateFirst.detail")))
+                : List.of();
     }
 
     @Override

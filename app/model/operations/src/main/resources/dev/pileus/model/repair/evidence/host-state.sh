@@ -9,6 +9,18 @@ shift 2
 say() { sed "s/^/pileus:$1 /"; }
 echo
 date +%s | say time
+ip -o address 2>/dev/null | awk '{ sub("/.*", "", $4); print $4 }' | head -n 2000 | say address
+case $address in '['*) ;; *[!0-9.:]*)
+    timeout 5 getent ahosts "${address%:*}" | awk '$2 == "STREAM" { print $1 }' | say resolved ;;
+esac
+
+# Without its disk, a daemon begins anew in the empty mount point.
+for candidate; do
+    [ ! -L "$candidate" ] || [ -e "$candidate" ] || readlink "$candidate"
+    findmnt --fstab -lno TARGET 2>/dev/null | while IFS= read -r target; do
+        case $(readlink -m "$candidate/database")/ in "$target"/*) timeout 3 mountpoint -q "$target" || echo "$target" ;; esac
+    done
+done | say unmounted
 
 # A host that has moved from LXD to Incus has both directories, so the newer database counts.
 state=
@@ -39,6 +51,12 @@ database=$(stat -Lc %d:%i database/local.db)
 grep -lsxE 'incusd|lxd|java|pileus.*' /proc/[0-9]*/comm | cut -d/ -f3 | while read -r pid; do
     find "/proc/$pid/fd" -lname '*/local.db' -exec stat -Lc %d:%i {} + 2>/dev/null | grep -qxF "$database" || continue
     echo "$pid" | say pid
+    sed 's/.*) //' "/proc/$pid/stat" | awk -v now="$(cut -d. -f1 /proc/uptime)" '{ print $1, now - int($20 / 100) }' | say process
+    if [ "$state" = /var/snap/lxd/common/lxd ]; then
+        sed -n 's/^version: //p' /snap/lxd/current/meta/snap.yaml
+    elif [ $product = LXD ]; then
+        timeout 3 "/proc/$pid/exe" --version
+    fi 2>/dev/null | say version
     readlink "/proc/$pid/exe" | grep ' (deleted)$' | say pending
 done
 
@@ -48,7 +66,11 @@ timeout 3 du -sk database | cut -f1 | say size
 [ ! -e database/patch.local.sql ] || echo patch | say pending
 [ ! -e database/global/identity ] || echo yes | say identity
 [ ! -d pileus-renewal ] || echo yes | say renewal
-ip -o address 2>/dev/null | awk '{ sub("/.*", "", $4); print $4 }' | head -n 2000 | say address
+find database/global -maxdepth 1 -name 'corrupt-*' 2>/dev/null | head -n 20 | say corrupt
+if [ ! -e database/local.db ]; then echo MISSING; elif ! head -c 1 database/local.db >/dev/null 2>&1; then echo UNREADABLE; fi | say local
+for file in . database database/global database/local.db; do
+    [ ! -e $file ] || [ -w $file ] || readlink -f $file
+done | say readonly
 timeout 3 ss -Hltnp "sport = :${address##*:}" 2>/dev/null | awk '{ print $4, $6 }' | head -n 20 | say listener
 for name in server cluster; do
     sed -n '/BEGIN CERTIFICATE/,/END CERTIFICATE/p' $name.crt 2>/dev/null | head -n 200 | say $name
@@ -64,8 +86,11 @@ for known in $units; do
     fi
 done
 if [ -n "$unit" ]; then
-    timeout 3 systemctl show -p Id,ActiveState,SubState,MainPID,InvocationID,NRestarts,ExecMainStatus "$unit" | say unit
-    timeout 6 journalctl -q -n 200 -o json --output-fields=MESSAGE,_SYSTEMD_INVOCATION_ID "_SYSTEMD_UNIT=$unit" | say journal
+    timeout 3 systemctl show -p Id,LoadState,ActiveState,SubState,MainPID,InvocationID,NRestarts,ExecMainCode,ExecMainStatus \
+        -p ExecMainStartTimestampMonotonic,ExecMainExitTimestampMonotonic "$unit" | say unit
+    # The bridges' dnsmasq belongs to the unit, and logs every lease.
+    timeout 6 journalctl -q -n 2000 -o json --output-fields=MESSAGE,_SYSTEMD_INVOCATION_ID,_COMM "_SYSTEMD_UNIT=$unit" |
+        grep -vF '"_COMM":"dnsmasq"' | tail -n 200 | say journal
 fi
 for file in $files; do
     if [ -s "$file" ]; then

@@ -31,6 +31,7 @@ final class OutageScene {
     static final Instant NOW = Instant.parse("2027-01-02T16:00:00Z");
     static final X509Certificate VALID = certificate(NOW);
     static final X509Certificate OTHER = certificate(NOW);
+    static final X509Certificate NEWER = certificate(NOW.plus(Duration.ofDays(2)));
     static final X509Certificate EXPIRED = certificate(NOW.minus(Duration.ofDays(4000)));
     static final String STOPPED = "unit ActiveState=failed";
 
@@ -47,6 +48,7 @@ final class OutageScene {
         private State state = State.SERVES;
         X509Certificate certificate = VALID;
         String status = "Online";
+        boolean knowsCluster = true;
         Map<String, String> config = Map.of();
 
         private Member(int number) {
@@ -127,7 +129,7 @@ final class OutageScene {
                             "unit Id=incus.service",
                             "unit InvocationID=now");
             var output =
-                    Stream.concat(usual, host.stream())
+                    Stream.concat(host.stream(), usual)
                             .map(line -> "pileus:" + line + "\n")
                             .collect(Collectors.joining());
             return MemberReading.unasked(roster.members().get(number - 1), roster)
@@ -138,7 +140,11 @@ final class OutageScene {
                     .with(
                             host.isEmpty()
                                     ? HostReading.NO_ACCESS
-                                    : new HostState(output + "='cluster.https_address" + address()))
+                                    : new HostState(
+                                            output
+                                                    + (knowsCluster
+                                                            ? "='cluster.https_address" + address()
+                                                            : "")))
                     .completed();
         }
     }

@@ -1,0 +1,60 @@
+package dev.pileus.model.repair.causes;
+
+import dev.pileus.model.repair.evidence.ClusterEvidence;
+import dev.pileus.model.repair.evidence.HostState;
+import dev.pileus.model.repair.evidence.MemberReading;
+import dev.pileus.model.text.Phrase;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// The daemon has given up during its latest start, so another start alone would not help.
+final class StartFailsCause implements OutageCause {
+    static final Pattern ERROR =
+            Pattern.compile("^(Error|pileus|panic): |error while loading shared libraries");
+    private static final Pattern KEY_PAIR = Pattern.compile("(?i)load (cluster )?TLS certificate");
+
+    @Override
+    public String code() {
+        return "START_FAILS";
+    }
+
+    @Override
+    public boolean isSymptom() {
+        return true;
+    }
+
+    @Override
+    public Optional<OutageFinding> find(MemberReading member, ClusterEvidence cluster) {
+        var unit =
+                member.state()
+                        .flatMap(HostState::unit)
+                        .filter(_ -> !member.isUp() && !member.port().answers())
+                        .orElse(null);
+        if (unit == null) {
+            return Optional.empty();
+        }
+        if (unit.isMasked()) {
+            return Optional.of(
+                    found(member, Phrase.of("diagnosis.evidence.masked", unit.name()))
+                            .withNext(Phrase.of("diagnosis.start.masked", member.name()))
+                            .withCommand("systemctl unmask " + unit.name()));
+        }
+        var error = member.fatal(ERROR);
+        if (!unit.failedAtStart() && !(unit.followsFailure() && error.isPresent())) {
+            return Optional.empty();
+        }
+        var finding =
+                found(
+                        member,
+                        error.map(line -> EvidenceTexts.logged(member, line))
+                                .orElse(Phrase.of("diagnosis.evidence.exited", unit.exitStatus())));
+        return Optional.of(
+                member.fatal(KEY_PAIR).isPresent()
+                        ? finding.withNext(
+                                Phrase.of(
+                                        "diagnosis.start.keyPair",
+                                        member.name(),
+                                        member.state().orElseThrow().directory()))
+                        : finding);
+    }
+}
