@@ -89,7 +89,7 @@ class JoinHostIT {
 
     private void subnetAndDns() {
         inside("ip link add docker0 type bridge; ip address add 10.77.0.9/24 dev docker0");
-        refuses("", "docker0 on the server has 10.77.0.9/24");
+        refuses("", "docker0 on the server has 10.77.0.0/24");
         inside("ip link delete docker0");
         try (var _ = dnsServer()) {
             refuses("", "python3 on the server listens on port 53");

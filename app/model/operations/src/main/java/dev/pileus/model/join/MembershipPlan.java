@@ -93,6 +93,7 @@ public record MembershipPlan(
                 checks.stream()
                         .map(check -> check.topic().title())
                         .filter(title -> !flawed.contains(title))
+.distinct()
                         .toList();
         return titles.isEmpty()
                 ? Optional.empty()
