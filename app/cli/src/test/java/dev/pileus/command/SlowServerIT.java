@@ -27,8 +27,7 @@ class SlowServerIT {
             cluster.launch("web", "m2");
             var site = new JoinSite(cluster, home);
             var connect = " --connect unix:" + home.resolve("slow");
-            slow.admit(
-                    request -> !request.startsWith("GET /1.0/instances?") || Retry.pause(LISTING));
+            slow.rewriteAnswers(SlowServerIT::delayListing);
 
             var plan = inBackground(() -> site.pileus(0, "plan evacuate m2" + connect));
             var whole = inBackground(() -> check(home, connect));
@@ -38,11 +37,20 @@ class SlowServerIT {
             assertThat(diagnosis).contains("All 3 members answer");
             assertThat(plan).isNotDone();
             assertThat(limited)
-                    .contains("MEMBER_OFFLINE", "instances could not be read")
-                    .doesNotContain("cannot be reached", "within 20");
+                    .contains("STRANDED", "instances could not be read").doesNotContain("MEMBER_OFFLINE", "cannot be reached");
             assertThat(whole.join()).doesNotContain("could not be read");
             assertThat(plan.join()).contains("Still reading the cluster", "web");
+
+            slow.admit(request -> !request.startsWith("GET /1.0/instances?"));
+            assertThat(site.plan(4, "evacuate m2" + connect)).contains("instances could not be read").doesNotContain("No instances");
         }
+    }
+
+    private static String delayListing(String answer) {
+        if (answer.contains("\"metadata\":[{") && answer.contains("volatile.base_image")) {
+            Retry.pause(LISTING);
+        }
+        return answer;
     }
 
     private static String check(Path home, String options) {
