@@ -42,6 +42,8 @@ public final class SshCommand {
                     "ForkAfterAuthentication=no",
                     "sessiontype none",
                     "SessionType=default",
+                    "sessiontype subsystem",
+                    "SessionType=default",
                     "stdinnull yes",
                     "StdinNull=no");
 
@@ -70,33 +72,64 @@ public final class SshCommand {
                 && query("-Ocheck").code() == 0;
     }
 
-    /// Returns the modifiable start of a command line that neither prompts nor hangs.
+    /// Returns a modifiable command line for one unattended login, which ends with `destination`.
+    /// It uses the user's master connection, but becomes one only if that persists: otherwise its
+    /// end would wait for the other logins, or cut them off.
     ///
     /// @param options take precedence, since `ssh` uses the first value of each
-    public static List<String> unattended(List<String> program, List<String> options) {
-        var words = new ArrayList<>(program);
-        words.addAll(options);
-        UNATTENDED.forEach(option -> words.add("-o" + option));
+    /// @param destination may begin with options
+    /// @throws IOException if `ssh` cannot be started
+    public static List<String> forLogin(
+            List<String> program, List<String> options, List<String> destination)
+            throws IOException, InterruptedException {
+        List<String> configuration;
+        try {
+            // The login itself reports a configuration that cannot be evaluated.
+            configuration = query(program, "-G", destination).output().lines().toList();
+        } catch (TimeoutException hung) {
+            configuration = List.of();
+        }
+        var words = unattended(program, options, configuration);
+        if (configuration.contains("controlpersist no")) {
+            words.add("-oControlMaster=no");
+        }
+        words.addAll(destination);
         return words;
     }
 
     /// Returns a modifiable command line that ends with the destination.
     List<String> with(List<String> options) {
-        var words = unattended(program, options);
+        var words = unattended(program, options, configuration);
         TUNNEL_OPTIONS.forEach(option -> words.add("-o" + option));
-        configuration.stream()
-                .filter(CORRECTIONS::containsKey)
-                .forEach(line -> words.add("-o" + CORRECTIONS.get(line)));
         words.addAll(host.arguments());
         return words;
     }
 
-    private ProgramResult query(String option) throws IOException, InterruptedException {
+    private static List<String> unattended(
+            List<String> program, List<String> options, List<String> configuration) {
+        var words = new ArrayList<>(program);
+        words.addAll(options);
+        UNATTENDED.forEach(option -> words.add("-o" + option));
+        configuration.stream()
+                .filter(CORRECTIONS::containsKey)
+                .forEach(line -> words.add("-o" + CORRECTIONS.get(line)));
+        return words;
+    }
+
+    private static ProgramResult query(
+            List<String> program, String option, List<String> destination)
+            throws IOException, InterruptedException, TimeoutException {
         var words = new ArrayList<>(program);
         words.add(option);
-        words.addAll(host.arguments());
+        // Without a command, `ForkAfterAuthentication yes` fails even a query.
+        words.add("-oRemoteCommand=true");
+        words.addAll(destination);
+        return Subprocess.start(new ProcessBuilder(words)).await(LOGIN_TIME);
+    }
+
+    private ProgramResult query(String option) throws IOException, InterruptedException {
         try {
-            return Subprocess.start(new ProcessBuilder(words)).await(LOGIN_TIME);
+            return query(program, option, host.arguments());
         } catch (IOException missing) {
             throw new SshException(Kind.NOT_INSTALLED, host, String.valueOf(missing.getMessage()));
         } catch (TimeoutException hung) {

@@ -1,6 +1,7 @@
 package dev.pileus.model.hosts;
 
 import dev.pileus.model.text.Phrase;
+import java.util.regex.Pattern;
 
 /// The result of a command for a host. Each output holds standard output and standard error.
 public sealed interface HostReply {
@@ -54,6 +55,22 @@ public sealed interface HostReply {
     /// `ssh` has failed, rather than the command.
     record NotConnected(String destination, String output) implements Failure {
 
+        private static final Pattern REJECTION =
+                Pattern.compile("Permission denied \\(|Too many authentication failures");
+
+        /// Matches the messages after which `ssh` prints others that only tell the consequence.
+        private static final Pattern CAUSE =
+                Pattern.compile(
+                        REJECTION.pattern()
+                                + "|Host key for .* has changed|Host key verification failed|open failed: "
+                                + "|ssh: connect to host|Could not resolve hostname|Bad configuration option");
+
+        /// Returns whether a host has rejected the user or the key. Repeating that can get the user
+        /// banned.
+        public boolean isRejection() {
+            return REJECTION.matcher(output).find();
+        }
+
         @Override
         public Phrase reason() {
             return Phrase.of("rollingrun.host.ssh", destination, shortened(output));
@@ -61,9 +78,15 @@ public sealed interface HostReply {
 
         @Override
         public Phrase summary() {
-            return Phrase.of("diagnosis.host.ssh", lastLine(output));
+            var cause = output.lines().filter(CAUSE.asPredicate()).findFirst();
+            return Phrase.of(
+                    "diagnosis.host.ssh", shortened(cause.orElseGet(() -> lastLine(output))));
         }
     }
+
+    /// The login has worked, but the command was not run: the account has no shell, or `sudo` has
+    /// refused.
+    record Refused(Phrase reason) implements Failure {}
 
     /// The program `ssh` cannot be started on this computer.
     record SshMissing() implements Failure {

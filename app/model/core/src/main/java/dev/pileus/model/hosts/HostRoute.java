@@ -2,18 +2,17 @@ package dev.pileus.model.hosts;
 
 import dev.pileus.base.ShellWords;
 import dev.pileus.client.HostAddress;
+import dev.pileus.client.route.SshCommand;
 import dev.pileus.client.route.SshHost;
 import dev.pileus.client.route.SshTunnel;
 import dev.pileus.model.connections.Route;
 import dev.pileus.model.text.Phrase;
 import java.io.File;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Leads ssh to the members' hosts along the route of their cluster's connection. Off that route, a
 /// member's private address may belong to another host.
@@ -55,18 +54,23 @@ public record HostRoute(Route route) {
         }
 
         /// Uses `ProxyCommand`, since the login of `-J` ignores `BatchMode` and may prompt. Shares
-        /// no master connection, which may lead to the same address on another network.
+        /// no master connection, which may lead to the same address on another network. The
+        /// bastion's login logs at `INFO`, the level at which it tells why a host cannot be
+        /// reached.
         @Override
         public HostReply run(String command, String input)
                 throws IOException, InterruptedException {
-            var login =
-                    Stream.of(
-                                    SshTunnel.program(),
-                                    List.of("-oBatchMode=yes", "-oConnectTimeout=10"),
-                                    bastion.arguments())
-                            .flatMap(List::stream)
-                            .map(word -> word.replace("%", "%%"))
-                            .collect(Collectors.toCollection(ArrayList::new));
+            List<String> login;
+            try {
+                login =
+                        SshCommand.forLogin(
+                                SshTunnel.program(),
+                                List.of("-oLogLevel=INFO"),
+                                bastion.arguments());
+            } catch (IOException missing) {
+                return new HostReply.SshMissing();
+            }
+            login.replaceAll(word -> word.replace("%", "%%"));
             login.add(1, "-W[%h]:%p");
             var proxy = login.stream().map(Jump::quoted).collect(Collectors.joining(" "));
             var reply =

@@ -16,48 +16,43 @@ import org.slf4j.LoggerFactory;
 public record MemberShell(String host) implements CommandShell {
     private static final Logger LOG = LoggerFactory.getLogger(MemberShell.class);
 
-    /// The exit code of `ssh` when it fails before running the command.
+    /// The exit code of `ssh` when the login fails or the connection is lost.
     private static final int NO_CONNECTION = 255;
 
-    /// Wraps a command to run as root, since only root can read a member's database. Other users
-    /// need `sudo` without a password.
-    static String asRoot(String command) {
-        return "if [ \"$(id -u)\" = 0 ]; then %1$s\nelse sudo -n sh -c %2$s; fi"
-                .formatted(command, ShellWords.quotedIfNeeded(command));
-    }
+    /// Stands for the message of a lost connection, which `ssh` logs below the level of errors.
+    private static final String SILENT_END = "Connection lost";
+
+    /// Hides the host's banner, and shows errors that the user's `LogLevel QUIET` would hide.
+    private static final List<String> OPTIONS = List.of("-oLogLevel=ERROR");
 
     @Override
     public HostReply run(String command, String input) throws IOException, InterruptedException {
-        var script = asRoot(command);
-        return host.isEmpty() ? runLocally(script, input) : runOverSsh(script, input);
+        return host.isEmpty() ? runLocally(command, input) : runOverSsh(command, input);
     }
 
-    private static HostReply runLocally(String script, String input)
+    private static HostReply runLocally(String command, String input)
             throws IOException, InterruptedException {
-        var ended = start(List.of("sh", "-c", script)).input(input).await();
-        return HostReply.of(ended.code(), ended.output().strip());
+        var builder = new ProcessBuilder("sh", "-c", RootScript.local(command));
+        return RootScript.reply(Subprocess.start(builder).input(input).await());
     }
 
-    private HostReply runOverSsh(String script, String input)
+    private HostReply runOverSsh(String command, String input)
             throws IOException, InterruptedException {
-        var words = SshCommand.unattended(SshTunnel.program(), List.of());
-        words.addAll(SshArguments.forProcess(host));
-        words.add(ShellWords.sshArgument(script));
         Subprocess ssh;
         try {
-            ssh = start(words);
+            var words =
+                    SshCommand.forLogin(
+                            SshTunnel.program(), OPTIONS, SshArguments.forProcess(host));
+            words.add(ShellWords.sshArgument(RootScript.remote(command)));
+            ssh = Subprocess.start(new ProcessBuilder(words));
         } catch (IOException missing) {
             LOG.debug("Cannot start ssh: {}", missing.getMessage());
             return new HostReply.SshMissing();
         }
         var ended = ssh.input(input).await();
-        var output = ended.output().strip();
-        return ended.code() == NO_CONNECTION
-                ? new HostReply.NotConnected(host, output)
-                : HostReply.of(ended.code(), output);
-    }
-
-    private static Subprocess start(List<String> words) throws IOException {
-        return Subprocess.start(new ProcessBuilder(words).redirectErrorStream(true));
+        return ended.code() == NO_CONNECTION && !RootScript.hasEnded(ended.output())
+                ? new HostReply.NotConnected(
+                        host, ended.errors().isBlank() ? SILENT_END : ended.errors().strip())
+                : RootScript.reply(ended);
     }
 }
