@@ -97,7 +97,7 @@ record HostReader(Hosts hosts) {
 
     /// Behind a bastion, an error may be about the bastion, and then tells nothing about the host.
     private Reach reach(HostReply.Failure failure) {
-        if (failure instanceof HostReply.Exited) {
+        if (failure instanceof HostReply.Exited || failure instanceof HostReply.Refused) {
             return Reach.RESPONDS;
         }
         if (hosts.isBehindBastion()
