@@ -133,6 +133,9 @@ public record JoiningServer(String connection, String certificate) {
             return new Target.Address(new Endpoint.Https(connection, HostAddress.DEFAULT_PORT));
         }
         try {
+            if (connection.matches("[^/:]+@[^/]+")) {
+                return Target.parse("ssh://" + connection);
+            }
             return Target.parse(connection.startsWith("/") ? "unix:" + connection : connection);
         } catch (IllegalArgumentException malformed) {
             throw new FailedException(Phrase.of("joining.server.malformed"));
