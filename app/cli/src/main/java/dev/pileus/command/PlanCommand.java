@@ -17,6 +17,7 @@ import dev.pileus.model.instances.InstanceRequest;
 import dev.pileus.model.instances.mover.FinishMoveRequest;
 import dev.pileus.model.members.MemberRequest;
 import dev.pileus.model.members.ReleaseWorkRequest;
+import dev.pileus.model.repair.wayout.DaemonRestartRequest;
 import dev.pileus.model.rolling.report.RunWords;
 import dev.pileus.model.text.Phrase;
 import java.util.ArrayList;
@@ -43,6 +44,7 @@ import picocli.CommandLine.TypeConversionException;
             PlanMembershipCommand.Join.class,
             PlanMembershipCommand.Replace.class,
             PlanCommand.Remove.class,
+            PlanCommand.RestartDaemon.class,
             PlanCommand.Move.class,
             PlanCommand.FinishMove.class,
             PlanCommand.Release.class,
@@ -155,6 +157,21 @@ final class PlanCommand {
         @Override
         PlanRequest request(ConnectedCluster cluster, ClusterImage image) {
             return new MemberRequest.Remove(known(member, image));
+        }
+    }
+
+    @Command(
+            name = "restart-daemon",
+            description =
+                    "Plans restarting a member's daemon, also one that hangs. Needs host access.")
+    static final class RestartDaemon extends PlanningCommand {
+
+        @Parameters(paramLabel = "MEMBER", description = "the member whose daemon is restarted")
+        String member = "";
+
+        @Override
+        PlanRequest request(ConnectedCluster cluster, ClusterImage image) {
+            return new DaemonRestartRequest(known(member, image));
         }
     }
 

@@ -51,6 +51,7 @@ import dev.pileus.desktop.members.groups.GroupActions;
 import dev.pileus.desktop.networks.NetworkPageTabs;
 import dev.pileus.desktop.networks.acl.AclActions;
 import dev.pileus.desktop.planfile.PlanFileActions;
+import dev.pileus.desktop.repair.DaemonActions;
 import dev.pileus.desktop.repair.RepairActions;
 import dev.pileus.desktop.repair.outage.OutageWiring;
 import dev.pileus.desktop.repair.report.ReportDialog;
@@ -178,6 +179,7 @@ final class OpenCluster implements AutoCloseable {
         new MarkActions(context, services).offer();
         new PlanFileActions(context, services).offer();
         RepairActions.offer(context, services.book().directory(), services.time());
+        new DaemonActions(context).offer();
         CertificateActions.offer(context, services);
         new TimeSlider(shell, shown, map, recorded).offer(services.time(), tasks, lifetime);
         map.offerBalance(

@@ -48,6 +48,9 @@ public final class ClusterStatus {
     /// The ID of the action that renews a member's own certificate.
     public static final String RENEW_CERTIFICATE = "member.certificate";
 
+    /// The ID of the action that restarts a member's daemon.
+    public static final String RESTART_DAEMON = "member.restartDaemon";
+
     /// Id of the action that compares and accepts a certificate that was replaced from elsewhere.
     public static final String ACCEPT_CERTIFICATE = "connect.accept";
 

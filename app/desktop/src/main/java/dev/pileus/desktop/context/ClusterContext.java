@@ -4,6 +4,7 @@ import dev.pileus.api.Instance;
 import dev.pileus.api.Project;
 import dev.pileus.client.ServerApi;
 import dev.pileus.desktop.actions.Action;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.base.Tasks;
 import dev.pileus.desktop.change.PlanService;
@@ -207,6 +208,31 @@ public record ClusterContext(
             if (shell.dialog().get().equals(wizard)) {
                 shown.close();
             }
+        }
+    }
+
+    /// Runs an action that has a dialog of its own, and runs `back` when the user closes that
+    /// without going on to another.
+    public void visit(String action, Runnable back) {
+        var origin = shell.dialog().get();
+        var away = lifetime.child();
+        var changes =
+                shell.dialog()
+                        .subscribe((before, now) -> {
+                            if (now.isEmpty() || now.equals(origin)) {
+                                away.close();
+                                if (!before.equals(origin)) {
+                                    FxThread.later(() -> runIfNoDialog(back));
+                                }
+                            }
+                        });
+        away.atEnd(changes::unsubscribe);
+        shell.actions().run(action);
+    }
+
+    private void runIfNoDialog(Runnable work) {
+        if (shell.dialog().get().isEmpty() && !lifetime.hasEnded()) {
+            work.run();
         }
     }
 

@@ -144,6 +144,8 @@ final class HealthView {
                     shell.actions().run(ClusterStatus.DIAGNOSE_MEMBER, member);
             case Remedy.Step.RenewCertificate(var member) ->
                     shell.actions().run(ClusterStatus.RENEW_CERTIFICATE, member);
+            case Remedy.Step.RestartDaemon(var member) ->
+                    shell.actions().run(ClusterStatus.RESTART_DAEMON, member);
             case Remedy.Step.Diagnose() -> shell.actions().run(ClusterStatus.DIAGNOSE);
             case Remedy.Step.Balance() -> shell.actions().run("cluster.balance");
             case Remedy.Step.Propose(var request) -> commands.propose(request);

@@ -1,12 +1,10 @@
 package dev.pileus.desktop.repair.outage;
 
 import dev.pileus.desktop.actions.Action;
-import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.cluster.ClusterStatus;
 import dev.pileus.desktop.context.ClusterContext;
 import dev.pileus.desktop.repair.RepairActions;
-import dev.pileus.desktop.shell.Content;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.model.change.Right;
 import dev.pileus.model.cluster.Entity;
@@ -99,26 +97,12 @@ final class DiagnosisActions implements DiagnosisDialog.Commands {
     @Override
     public void visit(String action) {
         var origin = shell.dialog().get();
-        var away = context.lifetime().child();
-        var changes =
-                shell.dialog()
-                        .subscribe((before, now) -> {
-                            if (now.isEmpty() || now.equals(origin)) {
-                                away.close();
-                                if (!before.equals(origin)) {
-                                    FxThread.later(() -> returnTo(origin));
-                                }
-                            }
-                        });
-        away.atEnd(changes::unsubscribe);
-        shell.actions().run(action);
-    }
-
-    private void returnTo(Optional<Content> dialog) {
-        if (shell.dialog().get().isEmpty() && !context.lifetime().hasEnded()) {
-            shell.dialog().set(dialog);
-            session.ask();
-        }
+        context.visit(
+                action,
+                () -> {
+                    shell.dialog().set(origin);
+                    session.ask();
+                });
     }
 
     @Override

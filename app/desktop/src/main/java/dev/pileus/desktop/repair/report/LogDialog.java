@@ -67,7 +67,10 @@ public record LogDialog(Shell shell, Tasks tasks, Path configuration) {
                         messages.text("report.log.viewer"),
                         () -> view(file, card, shown));
         return card.frame(
-                shell, "report.log.title", Phrase.of("report.log.note", file.toString()), viewer);
+                shell,
+                Phrase.of("report.log.title"),
+                Phrase.of("report.log.note", file.toString()),
+                viewer);
     }
 
     private void view(Path file, TextCard card, Lifetime shown) {

@@ -70,7 +70,8 @@ public record ReportDialog(
                             save.setDisable(false);
                         },
                         failure -> card.showError(ErrorTexts.of(failure)));
-        return card.frame(context.shell(), "report.title", Phrase.of("report.note"), save);
+        return card.frame(
+                context.shell(), Phrase.of("report.title"), Phrase.of("report.note"), save);
     }
 
     private String collect(Messages messages, Server server, Optional<HealthReport> findings)

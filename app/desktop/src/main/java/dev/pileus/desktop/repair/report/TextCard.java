@@ -5,6 +5,7 @@ import dev.pileus.desktop.theme.Widgets;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -37,8 +38,12 @@ final class TextCard {
         Widgets.show(error, true);
     }
 
-    Node frame(Shell shell, String titleKey, Phrase note, Button action) {
-        var title = Widgets.label(messages.text(titleKey), "dialog-title");
+    void hideError() {
+        Widgets.show(error, false);
+    }
+
+    Node frame(Shell shell, Phrase heading, Phrase note, Button... actions) {
+        var title = Widgets.label(messages.text(heading), "dialog-title");
         title.setLabelFor(area);
         var close =
                 Widgets.button(
@@ -47,7 +52,6 @@ final class TextCard {
         return Widgets.dialog(
                 new VBox(16, title, Widgets.paragraph(messages.text(note)), area, error),
                 WIDTH,
-                close,
-                action);
+                Stream.concat(Stream.of(close), Stream.of(actions)).toArray(Button[]::new));
     }
 }

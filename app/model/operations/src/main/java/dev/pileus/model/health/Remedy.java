@@ -30,6 +30,9 @@ public record Remedy(Phrase advice, Phrase label, Step step) {
         /// Opens the plan that renews a member's own certificate.
         record RenewCertificate(Entity.Member member) implements Step {}
 
+        /// Opens the plan that restarts a member's daemon.
+        record RestartDaemon(Entity.Member member) implements Step {}
+
         /// Proposes moves that spread the instances.
         record Balance() implements Step {}
     }
@@ -63,6 +66,13 @@ public record Remedy(Phrase advice, Phrase label, Step step) {
                 advice,
                 Phrase.of("outage.why"),
                 new Step.DiagnoseMember(new Entity.Member(member)));
+    }
+
+    public static Remedy restartDaemon(Phrase advice, String member) {
+        return new Remedy(
+                advice,
+                Phrase.of("members.restart.of", member),
+                new Step.RestartDaemon(new Entity.Member(member)));
     }
 
     public static Remedy open(Phrase advice, Page page) {

@@ -29,6 +29,7 @@ import dev.pileus.model.members.ReleaseWorkRequest;
 import dev.pileus.model.members.tokens.RevokeTokenRequest;
 import dev.pileus.model.repair.certificates.ClusterCertificateRequest;
 import dev.pileus.model.repair.certificates.MemberCertificateRequest;
+import dev.pileus.model.repair.wayout.DaemonRestartRequest;
 import dev.pileus.model.resources.edits.ConfigChange;
 import dev.pileus.model.resources.edits.ResourceRequest;
 import dev.pileus.model.settings.SettingsRequest;
@@ -80,6 +81,7 @@ public final class RequestKinds {
                     BalanceRequest.class,
                     ClusterCertificateRequest.class,
                     MemberCertificateRequest.class,
+                    DaemonRestartRequest.class,
                     AcmeRequest.class,
                     FormationRequest.class,
                     MembershipRequest.class);

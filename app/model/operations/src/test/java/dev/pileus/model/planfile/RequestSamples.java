@@ -81,7 +81,7 @@ final class RequestSamples {
             OUTAGE acme certificate config-of-profile shutdown
             CHANGE copy-to-pool
             INTERRUPTION copy-to-project instance-change-power-restart
-            INTERRUPTION member-certificate
+            INTERRUPTION member-certificate restart-daemon
             INTERRUPTION balance instance-move join member-evacuate member-restore transfer
             INTERRUPTION member-evacuate-several member-restore-several
             NONE access-issue-token access-restrict-client access-revoke-trust-token apart
@@ -129,6 +129,13 @@ final class RequestSamples {
 
         all.add(certificateFiles(folder));
         all.add(memberCertificate(folder));
+        all.add(
+                new Sample(
+                        "restart-daemon",
+                        RenewalScene.RESTART,
+                        new RenewalScene(folder).restartFacts(),
+                        Set.of("m2"),
+                        true));
         all.add(acme());
         all.addAll(joins(folder));
         all.addAll(shutdowns(folder));

@@ -142,11 +142,11 @@ final class HalfCreatedCheck implements HealthCheck {
                         name,
                         fault.names()),
                 Phrase.of("health.bridge.evidence"),
-                Remedy.show(
-                        fault.deleted()
-                                ? Phrase.of("health.bridge.missing.advice")
-                                : Phrase.of("health.bridge.down.advice", name),
-                        network));
+                fault.deleted()
+                        ? Remedy.restartDaemon(
+                                Phrase.of("health.bridge.missing.advice"),
+                                fault.members().getFirst())
+                        : Remedy.show(Phrase.of("health.bridge.down.advice", name), network));
     }
 
     private static boolean isAbout(Warning warning, Entity entity) {

@@ -1,7 +1,6 @@
 package dev.pileus.model.health.checks;
 
 import dev.pileus.api.MemberStatus;
-import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.forecast.Doubt;
 import dev.pileus.model.health.Finding;
 import dev.pileus.model.health.Remedy;
@@ -23,9 +22,7 @@ final class MemberOfflineCheck implements HealthCheck {
                     Finding.CLUSTER,
                     Phrase.of("health.heartbeats", leader),
                     Phrase.of("health.heartbeats.evidence"),
-                    Remedy.show(
-                            Phrase.of("health.heartbeats.advice", leader),
-                            new Entity.Member(leader)));
+                    Remedy.restartDaemon(Phrase.of("health.heartbeats.advice", leader), leader));
             return;
         }
         for (var member : run.image().members()) {

@@ -1,7 +1,6 @@
 package dev.pileus.model.health.checks;
 
 import dev.pileus.api.MemberRole;
-import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.MemberImage;
 import dev.pileus.model.forecast.Quorum;
 import dev.pileus.model.health.Remedy;
@@ -69,13 +68,13 @@ final class VotersTogetherCheck implements HealthCheck {
                         "health.together.evidence",
                         CheckRun.names(held.stream().map(MemberImage::name).toList())),
                 spare.map(one ->
-                                Remedy.show(
+                                Remedy.restartDaemon(
                                         Phrase.of(
                                                 "health.together.handOver",
                                                 one.name(),
                                                 domain(one),
                                                 giver),
-                                        new Entity.Member(giver)))
+                                        giver))
                         .orElse(Remedy.open(Phrase.of("health.together.spread"), Remedy.Page.MAP)));
     }
 

@@ -3,7 +3,6 @@ package dev.pileus.model.repair.certificates;
 import static dev.pileus.model.repair.certificates.MemberCertificatePlan.KEY;
 
 import dev.pileus.api.Certificate;
-import dev.pileus.base.Deadline;
 import dev.pileus.base.PackagedText;
 import dev.pileus.base.Retry;
 import dev.pileus.base.ShellWords;
@@ -20,6 +19,7 @@ import dev.pileus.model.repair.evidence.ClusterEvidence;
 import dev.pileus.model.repair.evidence.DaemonUnit;
 import dev.pileus.model.repair.evidence.HostState;
 import dev.pileus.model.repair.evidence.MemberReading;
+import dev.pileus.model.repair.wayout.DaemonRestart;
 import dev.pileus.model.repair.wayout.HostRepairSteps;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.trust.Fingerprint;
@@ -184,43 +184,20 @@ record MemberCertificateRenewal(DiagnosisService service, MemberReading member) 
 
     /// Restarts the daemon, and returns whether a new process serves with the certificate.
     private boolean restart(ClusterEvidence before, X509Certificate installed) {
-        var reading = before.member(member.name()).filter(found -> found.state().isPresent());
-        var state = reading.flatMap(MemberReading::state).orElseThrow(this::hostLost);
-        var unit = state.unit().orElseThrow(this::hostLost);
-        run(state.isStopped() ? unit.startCommand() : HostRepairSteps.restart(reading.get()), "");
-        var deadline = Deadline.in(RETURN_TIMEOUT);
-        var last = Optional.<HostState>empty();
-        while (Retry.pause(POLL_INTERVAL)) {
-            var now = read();
-            var host = host(now);
-            // The host is read after the request, so only a process that was seen before it can
-            // have answered.
-            var pid = host.flatMap(HostState::pid);
-            if (pid.isPresent()
-                    && !pid.equals(state.pid())
-                    && pid.equals(last.flatMap(HostState::pid))
-                    && host.flatMap(HostState::serverCertificate).equals(Optional.of(installed))
-                    && now.member(member.name()).filter(MemberReading::isUp).isPresent()) {
-                return true;
-            }
-            if (deadline.passed() || (hasFailed(host) && hasFailed(last))) {
-                return false;
-            }
-            last = host;
-        }
-        throw new FailedException(Phrase.of("plan.result.interrupted"));
+        var reading =
+                before.member(member.name())
+                        .filter(found -> found.state().flatMap(HostState::unit).isPresent())
+                        .orElseThrow(this::hostLost);
+        return DaemonRestart.run(service, reading, now -> servesWith(installed, now)).isPresent();
+    }
+
+    private boolean servesWith(X509Certificate installed, ClusterEvidence now) {
+        return host(now).flatMap(HostState::serverCertificate).equals(Optional.of(installed))
+                && now.member(member.name()).filter(MemberReading::isUp).isPresent();
     }
 
     private static boolean isStopped(Optional<HostState> host) {
         return host.filter(HostState::isStopped).isPresent();
-    }
-
-    /// A restart also has no daemon while the unit's other commands run.
-    private static boolean hasFailed(Optional<HostState> host) {
-        return isStopped(host)
-                && host.flatMap(HostState::unit)
-                        .filter(unit -> unit.state().matches("deactivating/.*|.*/start-pre"))
-                        .isEmpty();
     }
 
     private FailedException hostLost() {

@@ -181,6 +181,8 @@ class ClusterChecksTest {
         assertThat(cluster.outcome(code)).isEqualTo("warning a");
         assertThat(said(cluster.finding(code).remedy().advice()))
                 .startsWith("m4 in c could vote. Restart the daemon of m2");
+        assertThat(cluster.finding(code).remedy().step())
+                .isEqualTo(new Remedy.Step.RestartDaemon(new Entity.Member("m2")));
         cluster.scene.namesLeader("m2", "m2");
         assertThat(cluster.outcome(code)).isEqualTo("unchecked");
     }

@@ -18,6 +18,8 @@ import dev.pileus.model.repair.evidence.MemberReading;
 import dev.pileus.model.repair.evidence.PortReading;
 import dev.pileus.model.repair.evidence.PortReading.State;
 import dev.pileus.model.repair.evidence.Roster;
+import dev.pileus.model.repair.wayout.DaemonRestartPlan;
+import dev.pileus.model.repair.wayout.DaemonRestartRequest;
 import dev.pileus.trust.Fingerprint;
 import dev.pileus.trust.PemCertificates;
 import dev.pileus.trust.ServerCertificates;
@@ -36,22 +38,23 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The facts for the renewal of m2 in a cluster of three voters, which serve until a test changes
-/// them.
+/// The facts for the renewal or the restart of m2 in a cluster of three voters, which serve until a
+/// test changes them.
 public final class RenewalScene {
     public static final MemberCertificateRequest REQUEST = new MemberCertificateRequest("m2");
+    public static final DaemonRestartRequest RESTART = new DaemonRestartRequest("m2");
 
     private static final Instant NOW = Instant.parse("2026-11-20T15:42:10Z");
     static final X509Certificate VALID = issued(NOW);
     static final X509Certificate EXPIRED = issued(NOW.minus(Duration.ofDays(4000)));
 
-    final Scene scene = SampleImages.incus();
-    final List<String> host = new ArrayList<>(List.of("unit Id=incus.service", "pid 77"));
+    public final Scene scene = SampleImages.incus();
+    public final List<String> host = new ArrayList<>(List.of("unit Id=incus.service", "pid 77"));
     final Map<String, List<String>> roles =
             new HashMap<>(Map.of("m1", List.of("database", "database-leader")));
 
     /// The members that no forwarded request reaches, with what their own addresses show.
-    final Map<String, State> unreached = new HashMap<>();
+    public final Map<String, State> unreached = new HashMap<>();
 
     X509Certificate certificate = VALID;
     private final Path folder;
@@ -80,6 +83,20 @@ public final class RenewalScene {
     }
 
     public PlanFacts facts() throws IOException {
+        return facts(REQUEST::facts);
+    }
+
+    /// Returns the facts for a restart of m2's daemon.
+    public PlanFacts restartFacts() throws IOException {
+        return facts((known, service, evidence) ->
+                known.with(RESTART, new DaemonRestartPlan(service, "m2", evidence)));
+    }
+
+    private interface Reader {
+        PlanFacts add(PlanFacts known, DiagnosisService service, ClusterEvidence evidence);
+    }
+
+    private PlanFacts facts(Reader reader) throws IOException {
         var image = SamplePlans.image(scene);
         var listed = image.members().stream().map(this::entry).toList();
         var roster = Roster.ofCluster(listed, Set.of(), NOW);
@@ -91,7 +108,7 @@ public final class RenewalScene {
             var book = ConnectionBook.in(folder.resolve("console"));
             var sources =
                     new Sources(connection, "", book, ReleasedPlans.connector(), SamplePlans.CLOCK);
-            return REQUEST.facts(
+            return reader.add(
                     PlanFacts.of(image, ""),
                     DiagnosisService.of(sources),
                     new ClusterEvidence(roster, readings, Optional.empty(), NOW));
