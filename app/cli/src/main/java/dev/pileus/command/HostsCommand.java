@@ -2,12 +2,15 @@ package dev.pileus.command;
 
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.hosts.HostAccess;
+import dev.pileus.model.hosts.HostAccessCheck;
 import dev.pileus.model.hosts.HostRoute;
 import dev.pileus.model.hosts.HostSettings;
 import dev.pileus.model.hosts.services.HostStatements;
+import dev.pileus.model.repair.outage.KnownMembers;
 import dev.pileus.model.rolling.RollingControl;
 import dev.pileus.model.rolling.report.RunWords;
 import dev.pileus.model.text.Phrase;
+import dev.pileus.model.text.Tone;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +28,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "hosts",
         description = {
-            "Saves how the members' hosts are reached, and what runs on other hosts.",
+            "Saves and tests how the members' hosts are reached, and saves what runs on other hosts.",
             "Verdicts, checks and runs ask Ceph and OVN that way. Without options, it prints the settings."
         })
 final class HostsCommand extends RunnerCommand {
@@ -53,6 +56,19 @@ final class HostsCommand extends RunnerCommand {
             order = 106,
             description = "forget the saved exceptions for single members")
     boolean sameForAll;
+
+    @Option(
+            names = "--test",
+            order = 122,
+            description =
+                    "test the host access even if it is unchanged; exit with 5 unless it works for all members")
+    boolean test;
+
+    @Option(
+            names = "--no-test",
+            order = 123,
+            description = "save a new host access without logging in to each host")
+    boolean noTest;
 
     @Override
     int run(RollingControl runner, ConnectedCluster cluster, Invocation invocation)
@@ -92,7 +108,21 @@ final class HostsCommand extends RunnerCommand {
         invocation.println(Phrase.of("services.cli.elsewhere", listed(after.elsewhere())));
         invocation.println(
                 Phrase.of("services.cli.gate", after.gate().isEmpty() ? "-" : after.gate()));
-        return 0;
+        boolean changed =
+                access.namesWay()
+                        || !after.access().equals(before.access())
+                        || !after.stateDirectory().equals(before.stateDirectory());
+        if (!test && (noTest || !changed || !after.reachesHosts())) {
+            return 0;
+        }
+        var members = new KnownMembers(cluster.sources(invocation), image).hosts();
+        var results = HostAccessCheck.run(hosts.hosts(), members, _ -> {});
+        var summary = HostAccessCheck.summary(results);
+        invocation.println(summary.headline());
+        results.forEach(result ->
+                invocation.println(
+                        Phrase.of("services.cli.exception", result.member(), result.text())));
+        return test && summary.tone() != Tone.OK ? INCOMPLETE : 0;
     }
 
     private static Set<String> checked(List<String> names, ClusterImage image) {

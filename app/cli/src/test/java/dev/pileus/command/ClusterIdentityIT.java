@@ -77,7 +77,7 @@ class ClusterIdentityIT {
     private void outlivesTwoCertificates(RealCluster cluster) throws Exception {
         cluster.client("init", RealCluster.IMAGE, "web", "--target", "m1");
         connect(cluster, cluster.issueTrustToken("console"));
-        expect(0, "maintain", "hosts", "--ssh=admin@{address}");
+        expect(0, "maintain", "hosts", "--ssh=admin@{address}", "--no-test");
         var journal = scheduleAndRunABackup();
         var findings = recordAndMute();
         var planned = home.resolve("evacuate.yaml").toString();

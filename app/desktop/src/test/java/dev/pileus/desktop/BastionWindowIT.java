@@ -120,6 +120,8 @@ class BastionWindowIT {
         window.type("#rolling-destination", "-p 22 " + SshBastion.HOST);
         window.type("#services-directory", cluster.root() + "/{member}");
         window.click("#wizard-next");
+        window.awaitSaid("The host access works for 3 of 3 members.");
+        window.click("#wizard-cancel");
         window.awaitImage(
                 "the saved access",
                 TIMEOUT,

@@ -75,6 +75,8 @@ class BrokenClusterIT {
                 window.click("#rolling-way-ssh");
                 window.type("#rolling-destination", hosts.destination("{address}"));
                 window.click("#wizard-next");
+                window.awaitSaid("The host access works for 2 of 3 members.");
+                window.click("#wizard-cancel");
                 window.awaitSaid("Start the daemon on srv-c.");
                 window.click("#diagnosis-log-toggle");
                 window.photograph("broken-cause");

@@ -21,7 +21,9 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /// Draws the checks of a join or replacement, and where the data comes back from.
-record MembershipTables(Messages messages) {
+///
+/// @param editHostAccess opens "Hosts and services", for an advice that names that dialog
+record MembershipTables(Messages messages, Runnable editHostAccess) {
     /// The most items that get a row, the worst first. The plan lists all.
     private static final int MOST_ITEMS = 100;
 
@@ -115,6 +117,14 @@ record MembershipTables(Messages messages) {
             if (!sentence.getText().isEmpty()) {
                 row.add(sentence, 1, line++, 2, 1);
             }
+        }
+        if (messages.text(check.advice()).contains(messages.text("services.form.title"))) {
+            row.add(
+                    Widgets.link("join-hosts", messages.text("services.hosts"), editHostAccess),
+                    1,
+                    line,
+                    2,
+                    1);
         }
         return row;
     }

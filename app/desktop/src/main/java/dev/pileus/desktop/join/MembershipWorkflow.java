@@ -1,6 +1,7 @@
 package dev.pileus.desktop.join;
 
 import dev.pileus.client.ClientException;
+import dev.pileus.desktop.base.FxThread;
 import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.change.Proposal;
 import dev.pileus.desktop.context.ClusterContext;
@@ -43,18 +44,22 @@ final class MembershipWorkflow extends WizardWorkflow<MembershipPage> {
     private final ClusterContext context;
     private final MembershipInputs inputs;
     private final List<MembershipForms.OtherWay> otherWays;
-    private final Consumer<Reviewed> finished;
+    private final Consumer<Exit> finished;
 
     /// The servers by their trust tokens, each of which works only once.
     private final Map<String, JoiningServer> redeemed = new ConcurrentHashMap<>();
 
-    private record Reviewed(MembershipWorkflow workflow, Proposal proposal) {}
+    /// What the wizard closes for.
+    private interface Exit {
+        /// Opens the next dialog, from which `reopen` leads back to the wizard.
+        void take(Runnable reopen);
+    }
 
     private MembershipWorkflow(
             ClusterContext context,
             MembershipInputs inputs,
             List<MembershipForms.OtherWay> otherWays,
-            Consumer<Reviewed> finished) {
+            Consumer<Exit> finished) {
         super(context.tasks(), new NewServer());
         this.context = context;
         this.inputs = inputs;
@@ -68,9 +73,18 @@ final class MembershipWorkflow extends WizardWorkflow<MembershipPage> {
             ClusterContext context,
             MembershipInputs inputs,
             List<MembershipForms.OtherWay> otherWays) {
-        context.<Reviewed>ask(
-                done -> new MembershipWorkflow(context, inputs, otherWays, done),
-                (reviewed, reopen) -> reviewed.workflow().propose(reviewed.proposal(), reopen));
+        context.<Exit>ask(
+                done -> new MembershipWorkflow(context, inputs, otherWays, done), Exit::take);
+    }
+
+    /// Leaves for the host access once the wizard has closed, and checks again afterwards.
+    private void editHostAccess(Runnable reopen) {
+        Runnable back =
+                () -> {
+                    reopen.run();
+                    checkAgain();
+                };
+        FxThread.later(() -> context.visit("services.hosts", back));
     }
 
     /// A failed run has changed what its plan rests on, so each further attempt passes the checks
@@ -122,7 +136,7 @@ final class MembershipWorkflow extends WizardWorkflow<MembershipPage> {
     @Override
     protected Node open(MembershipPage page, Messages messages, Lifetime shown) {
         var forms = new MembershipForms(inputs, new Form(messages, shown));
-        var tables = new MembershipTables(messages);
+        var tables = new MembershipTables(messages, () -> finished.accept(this::editHostAccess));
         return switch (page) {
             case NewServer _ ->
                     inputs.replaces ? forms.newHost() : forms.server(context.image(), otherWays);
@@ -167,8 +181,9 @@ final class MembershipWorkflow extends WizardWorkflow<MembershipPage> {
             case OwnSettings _ -> check();
             case Checks checks when !checks.havePassed() -> checkAgain();
             case Checks checks when inputs.replaces -> show(new ItsData(checks));
-            case Checks checks -> finished.accept(new Reviewed(this, checks.proposal()));
-            case ItsData(var checks) -> finished.accept(new Reviewed(this, checks.proposal()));
+            case Checks checks -> finished.accept(reopen -> propose(checks.proposal(), reopen));
+            case ItsData(var checks) ->
+                    finished.accept(reopen -> propose(checks.proposal(), reopen));
         }
     }
 

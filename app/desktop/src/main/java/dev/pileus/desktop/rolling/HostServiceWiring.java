@@ -3,6 +3,7 @@ package dev.pileus.desktop.rolling;
 import dev.pileus.desktop.actions.Action;
 import dev.pileus.desktop.wizards.WizardDialog;
 import dev.pileus.model.change.ErrorTexts;
+import dev.pileus.model.change.Sources;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Entity;
 import dev.pileus.model.cluster.Link;
@@ -10,6 +11,7 @@ import dev.pileus.model.cluster.Subject;
 import dev.pileus.model.hosts.HostSettings;
 import dev.pileus.model.hosts.SavedHosts;
 import dev.pileus.model.hosts.services.HostWatch;
+import dev.pileus.model.repair.outage.KnownMembers;
 import dev.pileus.model.text.Phrase;
 import dev.pileus.model.text.Tone;
 import java.time.InstantSource;
@@ -23,6 +25,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 final class HostServiceWiring {
     private final RollingContext context;
     private final Supplier<SavedHosts> hosts;
+    private final Sources sources;
     private final HostWatch watch;
     private final Runnable saved;
 
@@ -32,12 +35,14 @@ final class HostServiceWiring {
     HostServiceWiring(
             RollingContext context,
             Supplier<SavedHosts> hosts,
+            Sources sources,
             InstantSource time,
             Consumer<Record> observations,
             Runnable saved) {
         this.saved = saved;
         this.context = context;
         this.hosts = hosts;
+        this.sources = sources;
         watch = new HostWatch(hosts, time, observations);
         context.lifetime().atEnd(watch::close);
     }
@@ -86,19 +91,29 @@ final class HostServiceWiring {
     }
 
     private void open(HostSettings settings) {
+        var image = context.image().getValue();
+        Runnable changed =
+                () -> {
+                    watch.askAgain();
+                    saved.run();
+                };
         WizardDialog.open(
                 context.shell(),
                 context.lifetime(),
                 close ->
                         new HostSettingsWorkflow(
                                 context.tasks(),
-                                context.image().getValue(),
+                                image,
                                 settings,
-                                changed -> hosts.get().save(changed),
-                                () -> {
-                                    close.run();
-                                    watch.askAgain();
-                                    saved.run();
-                                }));
+                                typed -> save(typed, image),
+                                changed,
+                                close));
+    }
+
+    private HostSettingsWorkflow.Saved save(HostSettings settings, ClusterImage image) {
+        var file = hosts.get();
+        file.save(settings);
+        return new HostSettingsWorkflow.Saved(
+                file.hosts(), new KnownMembers(sources, image).hosts());
     }
 }

@@ -6,8 +6,11 @@ import dev.pileus.desktop.wizards.Form;
 import dev.pileus.desktop.wizards.WizardWorkflow;
 import dev.pileus.desktop.wizards.WizardWorkflow.WizardError;
 import dev.pileus.model.cluster.ClusterImage;
+import dev.pileus.model.hosts.HostAccess;
 import dev.pileus.model.hosts.HostCommands;
 import dev.pileus.model.hosts.HostSettings;
+import dev.pileus.model.hosts.HostTarget;
+import dev.pileus.model.hosts.Hosts;
 import dev.pileus.model.hosts.services.HostStatements;
 import dev.pileus.model.rolling.report.RunWords;
 import dev.pileus.model.rolling.state.RollingRequest;
@@ -18,22 +21,35 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.scene.Node;
 
-/// The form for the saved [HostSettings] of a cluster.
-final class HostSettingsWorkflow extends WizardWorkflow<ClusterImage> {
+/// The form for the saved [HostSettings] of a cluster, and the test of the access once it is saved.
+final class HostSettingsWorkflow extends WizardWorkflow<HostSettingsWorkflow.Page> {
     private static final Phrase TITLE = Phrase.of("services.form.title");
 
+    private static final Phrase TEST = Phrase.of("services.test.step");
+
+    private final Tasks tasks;
     private final HostInputs hosts;
     private final StringProperty gate;
     private final Map<String, BooleanProperty> elsewhere = new TreeMap<>();
-    private final Consumer<HostSettings> save;
+    private final Function<HostSettings, Saved> save;
     private final Runnable saved;
+    private final Runnable close;
+
+    sealed interface Page {
+        record Settings() implements Page {}
+
+        record Test(HostAccessResults results) implements Page {}
+    }
+
+    /// The access that has been saved, and the members to test it on.
+    record Saved(Hosts hosts, List<HostTarget> members) {}
 
     /// Creates the form with the present settings.
     ///
@@ -42,11 +58,14 @@ final class HostSettingsWorkflow extends WizardWorkflow<ClusterImage> {
             Tasks tasks,
             ClusterImage image,
             HostSettings settings,
-            Consumer<HostSettings> save,
-            Runnable saved) {
-        super(tasks, image);
+            Function<HostSettings, Saved> save,
+            Runnable saved,
+            Runnable close) {
+        super(tasks, new Page.Settings());
+        this.tasks = tasks;
         this.save = save;
         this.saved = saved;
+        this.close = close;
         hosts =
                 new HostInputs(
                         settings.access(),
@@ -68,16 +87,38 @@ final class HostSettingsWorkflow extends WizardWorkflow<ClusterImage> {
 
     @Override
     protected List<Phrase> steps() {
-        return List.of(TITLE);
+        return List.of(TITLE, TEST);
     }
 
     @Override
-    protected Phrase step(ClusterImage image) {
-        return TITLE;
+    protected Phrase step(Page page) {
+        return page instanceof Page.Test ? TEST : TITLE;
     }
 
     @Override
-    protected Node open(ClusterImage image, Messages messages, Lifetime shown) {
+    protected boolean isEnd(Page page) {
+        return page instanceof Page.Test;
+    }
+
+    @Override
+    protected boolean leadsBack(Page page) {
+        return true;
+    }
+
+    /// Going back ends the test.
+    @Override
+    protected boolean settlesPagesBefore(Page page) {
+        return true;
+    }
+
+    @Override
+    protected Node open(Page page, Messages messages, Lifetime shown) {
+        return page instanceof Page.Test(var results)
+                ? results.open(new Form(messages, shown))
+                : settings(messages, shown);
+    }
+
+    private Node settings(Messages messages, Lifetime shown) {
         var form =
                 new HostsPage(hosts, messages, shown)
                         .ways(Phrase.of("services.form.here"), Phrase.of("services.form.byHand"))
@@ -101,31 +142,43 @@ final class HostSettingsWorkflow extends WizardWorkflow<ClusterImage> {
     }
 
     @Override
-    protected Optional<Phrase> nextTitle(ClusterImage image) {
-        return Optional.of(Phrase.of("services.form.save"));
+    protected Optional<Phrase> nextTitle(Page page) {
+        return isEnd(page) ? Optional.empty() : Optional.of(Phrase.of("services.form.save"));
     }
 
     @Override
-    protected boolean isComplete(ClusterImage image) {
-        return hosts.isComplete(RollingRequest.Job.REBOOT) && !hosts.stateDirectory.get().isBlank();
+    protected boolean isComplete(Page page) {
+        return !isEnd(page)
+                && hosts.isComplete(RollingRequest.Job.REBOOT)
+                && !hosts.stateDirectory.get().isBlank();
     }
 
     @Override
-    protected void advance(ClusterImage image) {
+    protected void advance(Page page) {
         var ticked = Set.copyOf(Form.ticked(elsewhere));
         var settings =
                 new HostSettings(hosts.access(), hosts.stateDirectory.get(), ticked, gate.get());
-        await(
-                Phrase.of("services.form.saving"),
-                () -> {
-                    save.accept(settings);
-                    return true;
-                },
-                _ -> saved.run());
+        await(Phrase.of("services.form.saving"), () -> save.apply(settings), this::test);
+    }
+
+    private void test(Saved access) {
+        saved.run();
+        if (access.hosts().access().equals(HostAccess.BY_HAND)) {
+            close.run();
+        } else {
+            show(
+                    new Page.Test(
+                            new HostAccessResults(
+                                    access.hosts(),
+                                    access.members(),
+                                    tasks,
+                                    newAttempt(),
+                                    failure -> fail(RollingWorkflow.error(failure)))));
+        }
     }
 
     @Override
-    protected WizardError explain(ClusterImage image, Throwable failure) {
+    protected WizardError explain(Page page, Throwable failure) {
         return RollingWorkflow.error(failure);
     }
 }

@@ -83,6 +83,7 @@ public final class RollingWiring implements AutoCloseable {
         new HostServiceWiring(
                         context,
                         () -> new SavedHosts(connection, directory),
+                        cluster.plans().sources(),
                         time,
                         observations,
                         hostsSaved)

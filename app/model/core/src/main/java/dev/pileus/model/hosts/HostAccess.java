@@ -57,6 +57,12 @@ public record HostAccess(Host usual, Map<String, Host> exceptions) {
         return of(member).way() == Way.BY_HAND;
     }
 
+    /// Returns the destination of a member's shell: the empty text for this computer, or else as
+    /// [#destination].
+    public Optional<String> shellDestination(HostTarget member) {
+        return of(member.name()).way() == Way.THIS_COMPUTER ? Optional.of("") : destination(member);
+    }
+
     /// Returns the `ssh` arguments for a member; empty if it is not reached by SSH, they name no
     /// host, or a filled-in value is not a valid host name.
     public Optional<String> destination(HostTarget member) {

@@ -5,7 +5,6 @@ import dev.pileus.model.cluster.TimeLimit;
 import dev.pileus.model.connections.Route;
 import dev.pileus.model.text.Phrase;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
@@ -23,7 +22,7 @@ public final class Hosts {
     private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(60);
 
     /// The logins that may wait at a bastion; sshd drops connections from the tenth on.
-    private static final int MAX_LOGINS_AT_BASTION = 8;
+    static final int MAX_LOGINS_AT_BASTION = 8;
 
     private static final int MAX_NAMED_ADDRESSES = 6;
 
@@ -75,14 +74,17 @@ public final class Hosts {
     /// Checks that commands reach the host of this member and no other, by the cluster address in
     /// the daemon's local database.
     public HostReply identify(HostTarget member) {
-        var directory = member.fill(stateDirectory);
-        var reply = run(member, OwnAddress.command(directory));
+        return identify(member, run(member, OwnAddress.command(member.fill(stateDirectory))));
+    }
+
+    /// Judges the reply to a command that includes that of [OwnAddress].
+    HostReply identify(HostTarget member, HostReply reply) {
         if (!(reply instanceof HostReply.Succeeded(var output))) {
             return reply;
         }
         var found = OwnAddress.parse(output);
         if (found.isEmpty()) {
-            return new HostReply.Unidentified(directory);
+            return new HostReply.Unidentified(member.fill(stateDirectory));
         }
         if (HostAddress.tryParse(member.url()).filter(found::contains).isPresent()) {
             return new HostReply.Succeeded("");
@@ -105,15 +107,9 @@ public final class Hosts {
     /// @param input the standard input, which is closed afterwards
     /// @param limit includes the login, but not the wait for a free one at a bastion
     public HostReply run(HostTarget member, String command, String input, Duration limit) {
-        return destination(member)
+        return access.shellDestination(member)
                 .map(destination -> run(shells.apply(destination), command, input, limit))
                 .orElseGet(() -> new HostReply.NoAccess(member.name()));
-    }
-
-    private Optional<String> destination(HostTarget member) {
-        return access.of(member.name()).way() == HostAccess.Way.THIS_COMPUTER
-                ? Optional.of("")
-                : access.destination(member);
     }
 
     private HostReply run(CommandShell shell, String command, String input, Duration limit) {
