@@ -5,7 +5,11 @@ import dev.pileus.desktop.base.Lifetime;
 import dev.pileus.desktop.shell.Shell;
 import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.text.Phrase;
+import javafx.animation.Animation;
+import javafx.animation.KeyFrame;
+import javafx.animation.Timeline;
 import javafx.beans.value.ObservableValue;
+import javafx.util.Duration;
 
 /// Shows running changes in the activity pane, and warns of them before the console quits.
 ///
@@ -25,15 +29,24 @@ record PlanActivity(
     /// Shows a running plan in the activity pane, and warns before quitting, until the plan has
     /// ended.
     void show(RunningPlans.RunningPlan plan) {
-        followLink(plan.run());
+        follow(plan.run());
         var title = plan.run().change().activity();
         title.ifPresent(text -> showActivity(plan, text));
         guardQuitting(
                 title.orElseGet(() -> Phrase.verbatim(plan.job().subject().name())), plan.run());
     }
 
-    private void followLink(PlanRun execution) {
+    /// Tells a run the time and the state of the connection, until it ends.
+    private void follow(PlanRun execution) {
         var running = lifetime.child();
+        var clock =
+                new Timeline(
+                        new KeyFrame(
+                                Duration.seconds(1),
+                                _ -> execution.tick(shell.messages().get().moments().now())));
+        clock.setCycleCount(Animation.INDEFINITE);
+        clock.play();
+        running.atEnd(clock::stop);
         running.follow(cluster, image -> execution.observeLink(image.link()));
         running.follow(
                 execution.status(), status -> status.outcome().ifPresent(_ -> running.close()));

@@ -10,6 +10,10 @@ import dev.pileus.model.cluster.ClusterImage;
 import dev.pileus.model.cluster.Link;
 import dev.pileus.model.members.ObservedStates;
 import dev.pileus.model.text.Phrase;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -22,6 +26,9 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 
 /// One run of a change. Holds its status independently of the dialog, which may close and reopen.
 final class PlanRun implements PlannedChange.Progress {
+    /// How long a step runs before its progress text gets a clock.
+    private static final Duration LONG_STEP = Duration.ofSeconds(10);
+
     private final PlannedChange change;
     private final Set<Object> doneBefore;
     private volatile boolean stopped;
@@ -40,6 +47,12 @@ final class PlanRun implements PlannedChange.Progress {
     /// Whether no progress was reported since the connection was last lost. A request may wait for
     /// its lost answer long after the connection is back.
     private volatile boolean unanswered;
+
+    /// The progress text that [#tick] has last seen, since when, and for how long. FX thread only.
+    private Phrase timed = latest.said();
+
+    private Optional<Instant> timedSince = Optional.empty();
+    private Duration elapsed = Duration.ZERO;
 
     /// Creates the progress record for one attempt to run a plan.
     ///
@@ -102,6 +115,28 @@ final class PlanRun implements PlannedChange.Progress {
         }
     }
 
+    /// Advances the clock of the present step. FX thread only.
+    void tick(Instant now) {
+        var said = latest.said();
+        if (timedSince.isEmpty() || !said.equals(timed)) {
+            timed = said;
+            timedSince = Optional.of(now);
+        }
+        elapsed = Duration.between(timedSince.orElseThrow(), now);
+        if (elapsed.compareTo(LONG_STEP) >= 0) {
+            schedule();
+        }
+    }
+
+    private Phrase withClock(Phrase said) {
+        if (!said.equals(timed) || elapsed.compareTo(LONG_STEP) < 0) {
+            return said;
+        }
+        var clock =
+                String.format(Locale.ROOT, "%d:%02d", elapsed.toMinutes(), elapsed.toSecondsPart());
+        return new Phrase.Joined(" · ", List.of(said, Phrase.verbatim(clock)));
+    }
+
     /// Returns whether this is the latest progress that the change has reported.
     boolean isAt(Phrase progress) {
         return latest.said().equals(progress);
@@ -136,7 +171,8 @@ final class PlanRun implements PlannedChange.Progress {
         scheduled.set(false);
         if (isRunning()) {
             var now = latest;
-            var said = unanswered ? Phrase.of("plan.linkLost", now.said()) : now.said();
+            var step = withClock(now.said());
+            var said = unanswered ? Phrase.of("plan.linkLost", step) : step;
             status.set(new Status(said, now.share(), states, Optional.empty()));
         }
     }

@@ -77,6 +77,23 @@ class PlanActivityIT {
         assertThat(progress()).isEqualTo(STEP);
     }
 
+    @Test
+    void showsAClockForALongStep() {
+        Desktop.act(() -> {
+            run.tell(Phrase.verbatim(STEP), 0.8);
+            run.tick(SampleCluster.NOW);
+            run.tick(SampleCluster.NOW.plusSeconds(65));
+        });
+        assertThat(said()).isEqualTo(STEP + " · 1:05");
+
+        Desktop.act(() -> run.tell(Phrase.verbatim("Reading"), 0.9));
+        assertThat(said()).isEqualTo("Reading");
+    }
+
+    private String said() {
+        return FxThread.ask(() -> console.shell().messages().get().text(run.status().get().said()));
+    }
+
     private void start() {
         var job = new PlanJob(new Entity.Member("m4"), List.of(), false);
         Desktop.act(() -> {
