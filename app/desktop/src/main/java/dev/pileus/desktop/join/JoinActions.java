@@ -53,6 +53,8 @@ public final class JoinActions {
 
     /// Registers the actions, until the connection ends.
     public void offer() {
+        var survivors = new RepairSurvivors(context);
+        survivors.watch();
         context.offer(
                 Action.of(
                                 "member.add",
@@ -72,7 +74,10 @@ public final class JoinActions {
                                 this::isReplaceable,
                                 member -> replace(member.name()))
                         .needs(Right.ADMINISTER, _ -> new Entity.Console())
-                        .unless(member -> unfinished.running(member.name())));
+                        .unless(member ->
+                                unfinished
+                                        .running(member.name())
+                                        .or(() -> survivors.hindrance(member.name()))));
         unfinished.watch();
         context.offer(
                 Action.of(

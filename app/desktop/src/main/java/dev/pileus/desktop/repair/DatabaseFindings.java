@@ -127,7 +127,7 @@ final class DatabaseFindings {
     /// Incus and LXD report their last closed segment, so that later entries may exist.
     private String newest(Inspection inspection) {
         var entry = inspection.raft().newest();
-        if (entry.isEmpty()) {
+        if (!inspection.raft().hasNewest()) {
             return messages.text("repair.unreported");
         }
         return inspection.commands().product() == Product.PILEUS

@@ -13,6 +13,7 @@ import dev.pileus.model.hosts.HostSettings;
 import dev.pileus.model.hosts.HostTarget;
 import dev.pileus.model.hosts.SshArguments;
 import dev.pileus.model.repair.AnsweringMembers.DatabaseMember;
+import dev.pileus.model.repair.database.SurvivorInspections.Access;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -250,6 +251,32 @@ final class MemberAccess {
     Function<HostAddress, CommandShell> shells() {
         var typed = host.get();
         return address -> route.shell(SshArguments.withHost(typed, address.host()));
+    }
+
+    /// Returns how the other members are reached: by the saved host access unless the user has
+    /// typed another, and else with the typed user and options.
+    Function<DatabaseMember, Optional<Access>> others() {
+        boolean bySsh = way.get() == Way.SSH;
+        boolean edited = bySsh && (proposedWay != Way.SSH || !host.get().equals(proposedHost));
+        var known =
+                saved.filter(settings -> settings.reachesHosts() && !edited)
+                        .map(HostSettings::access);
+        var access =
+                known.orElse(
+                        bySsh
+                                ? HostAccess.ssh(SshArguments.withHost(host.get(), "{address}"))
+                                : HostAccess.BY_HAND);
+        var commands = commands();
+        var state =
+                saved.filter(_ -> directory.get().equals(proposedDirectory))
+                        .map(HostSettings::stateDirectory)
+                        .orElse(commands.stateDirectory());
+        return other -> {
+            var target = new HostTarget(other.name(), other.url());
+            return access.shellDestination(target)
+                    .map(destination ->
+                            new Access(route.shell(destination), commands.in(target.fill(state))));
+        };
     }
 
     /// Returns the change that puts the values typed so far into the cluster's host access.

@@ -92,6 +92,12 @@ final class RepairPages {
         return form().verdict(remark.tone(), remark.headline(), remark.detail()).node();
     }
 
+    private Optional<Node> remarks(List<Remark> remarks) {
+        var form = form();
+        remarks.forEach(said -> form.verdict(said.tone(), said.headline(), said.detail()));
+        return remarks.isEmpty() ? Optional.empty() : Optional.of(form.node());
+    }
+
     private Form findings() {
         return verdict()
                 .changing(
@@ -201,6 +207,7 @@ final class RepairPages {
                                         .filter(_ -> found.finding() == Finding.LOST)
                                         .map(SurvivorAdvice::of),
                         advice -> advice.map(given -> remark(given.remark(inspected.member()))));
+        showing(form, "repair-unreached", Diagnosis::failedInspections, this::remarks);
         showing(
                 form.section(Phrase.of("repair.recipes", inspected.member())),
                 "repair-recipes",

@@ -20,12 +20,15 @@ import dev.pileus.model.repair.RaftMembers.Holder;
 import dev.pileus.model.repair.database.AddressChange;
 import dev.pileus.model.repair.database.DatabaseRepair;
 import dev.pileus.model.repair.database.Diagnosis;
+import dev.pileus.model.repair.database.Diagnosis.Finding;
 import dev.pileus.model.repair.database.Inspection;
 import dev.pileus.model.repair.database.Inspection.Attempt;
 import dev.pileus.model.repair.database.ManualCommands;
 import dev.pileus.model.repair.database.NewAddresses;
 import dev.pileus.model.repair.database.RaftNodeRemoval;
 import dev.pileus.model.repair.database.Recipe;
+import dev.pileus.model.repair.database.SurvivorAdvice;
+import dev.pileus.model.repair.database.SurvivorInspections;
 import dev.pileus.model.text.Messages;
 import dev.pileus.model.text.Phrase;
 import java.time.InstantSource;
@@ -327,12 +330,34 @@ final class RepairWorkflow extends WizardWorkflow<RepairWorkflow.Page> {
                                 Phrase.of("repair.otherMember.accept", found.member()), accept)));
     }
 
-    private void choose(Inspection inspection) {
-        update(diagnosis.get().with(inspection));
+    /// Inspects the other survivors too, unless the database works.
+    private void choose(Inspection first) {
+        var known = diagnosis.get().with(first);
+        if (known.finding() == Finding.WORKS || known.finding() == Finding.STANDALONE) {
+            offerRecipes(known, first);
+            return;
+        }
+        var others = new SurvivorInspections(access.others());
+        await(
+                Phrase.of("repair.wait.look"),
+                () -> others.addTo(known.with(AnsweringMembers.probeOver(route, known.counted()))),
+                all -> offerRecipes(all.with(diagnosis.get().image()), first));
+    }
+
+    /// Goes on with the best copy, unless the user has chosen a member.
+    private void offerRecipes(Diagnosis found, Inspection first) {
+        var best =
+                SurvivorAdvice.of(found)
+                        .member()
+                        .filter(_ ->
+                                access.member.get().isEmpty() && found.finding() == Finding.LOST)
+                        .flatMap(found::inspectionOf)
+                        .orElse(first);
+        update(found.with(best));
         recipe.set(diagnosis.get().suggestion());
-        var next = new Page.Choose(inspection);
+        var next = new Page.Choose(best);
         if (access.saving.get()) {
-            saveAccess(inspection.member(), next);
+            saveAccess(first.member(), next);
         } else {
             show(next);
         }

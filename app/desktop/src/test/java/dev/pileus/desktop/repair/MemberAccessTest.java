@@ -102,4 +102,18 @@ class MemberAccessTest {
         return new DatabaseMember(
                 "m" + number, "https://10.0.0." + number + ":8443", "voter", Optional.empty());
     }
+
+    @Test
+    void reachesTheOtherSurvivorsByTheSavedAccessUnlessAnotherIsTyped() {
+        access.adopt(settings, List.of(member(1)));
+
+        var saved = access.others().apply(member(2)).orElseThrow();
+        assertThat(saved.shell().host()).isEqualTo("-J gate -p 22 me@10.0.0.2");
+        assertThat(saved.commands().stateDirectory()).isEqualTo("/srv/m2");
+        assertThat(access.others().apply(member(3))).isEmpty();
+
+        access.host.set("other@10.0.0.1");
+        assertThat(access.others().apply(member(3)).orElseThrow().shell().host())
+                .isEqualTo("-J gate other@10.0.0.3");
+    }
 }

@@ -162,7 +162,7 @@ public record AddressChange(
             implements Task {
         @Override
         public void run(StepContext context) {
-            MovingMember.onEach(
+            RepairSteps.onEach(
                     members,
                     member -> {
                         member.run(command);
@@ -186,7 +186,7 @@ public record AddressChange(
 
         @Override
         public void run(StepContext context) {
-            MovingMember.onEach(members, this::check);
+            RepairSteps.onEach(members, this::check);
         }
 
         private void check(MovingMember member) {

@@ -24,10 +24,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Recovers from the loss of quorum: makes the member that was inspected last the only voter.
+/// Recovers from the loss of quorum: makes the member that was inspected last the only voter, while
+/// the daemons of all [Survivors] are stopped.
 ///
 /// @param copy the file name of the database backup
-/// @param prober probes the members once more before the daemon is stopped
+/// @param prober probes the members before the daemons are stopped, and before the recovery
 public record DatabaseRepair(
         Diagnosis diagnosis, String copy, Function<List<DatabaseMember>, Probes> prober)
         implements StepPlan {
@@ -91,27 +92,20 @@ public record DatabaseRepair(
         if (advice.hasDoubtsAbout(name())) {
             cautions.add(advice.remark(name()));
         }
-        cautions.addAll(RepairSteps.instancesStop(commands(), Phrase.verbatim(name())));
-        var others = diagnosis.othersWithCopy(true);
-        if (!others.isEmpty() && commands().product() != Product.PILEUS) {
-            cautions.add(
-                    new Remark(
-                            Tone.CAUTION,
-                            Phrase.of("repair.others", String.join(", ", others)),
-                            otherSurvivors(commands())));
+        var survivors = survivors();
+        cautions.addAll(
+                RepairSteps.instancesStop(
+                        commands(), Phrase.verbatim(String.join(", ", survivors.names()))));
+        survivors
+                .stopByHand()
+                .ifPresent(byHand -> {
+                    cautions.add(byHand);
+                    cautions.addAll(diagnosis.failedInspections());
+                });
+        if (commands().product() == Product.LXD && survivors.names().size() > 1) {
+            cautions.add(Remark.caution("repair.others.lxd"));
         }
         return cautions;
-    }
-
-    /// Returns the product's advice on what to do with the other surviving database members when
-    /// one member is recovered from a lost quorum, such as stopping their daemons first.
-    static Phrase otherSurvivors(AdminCommands commands) {
-        return Phrase.of(
-                switch (commands.product()) {
-                    case LXD -> "repair.others.lxd";
-                    case INCUS, UNKNOWN -> "repair.others.incus";
-                    case PILEUS -> "repair.others.pileus";
-                });
     }
 
     @Override
@@ -128,6 +122,11 @@ public record DatabaseRepair(
         return diagnosis.othersWithCopy(false);
     }
 
+    /// Returns the names of the members whose daemons are stopped during the repair.
+    public List<String> interruptedMembers() {
+        return survivors().names();
+    }
+
     /// Returns the instruction for dealing with the lost members, which could otherwise elect a
     /// second leader.
     private Phrase aftermath() {
@@ -139,21 +138,31 @@ public record DatabaseRepair(
 
     @Override
     public List<Step> steps() {
-        return List.of(
-                check(),
-                RepairSteps.on(survivor(), "stop", commands().stop()),
-                RepairSteps.on(survivor(), "backUp", commands().backUp(copy)),
-                recover(),
-                start(),
-                RepairSteps.step(
-                        name(),
-                        "verify",
-                        "",
-                        new RepairSteps.Verify(List.of(), diagnosis.latest())));
+        var reached = survivors().reached();
+        var steps =
+                new ArrayList<>(
+                        List.of(
+                                check(),
+                                RepairSteps.onAll(reached, "stop", AdminCommands::stop),
+                                RepairSteps.onAll(reached, "backUp", own -> own.backUp(copy)),
+                                RepairSteps.step(
+                                        RepairSteps.names(reached),
+                                        "stopped",
+                                        "",
+                                        new StillLost(this, true)),
+                                recover(),
+                                start(),
+                                verify(List.of())));
+        var others = survivors().others();
+        if (!others.isEmpty()) {
+            steps.add(startOthers());
+            steps.add(verify(others));
+        }
+        return List.copyOf(steps);
     }
 
-    /// Runs the recovery. If a failure or a cancellation ends it while the daemon is stopped,
-    /// starts the daemon again. The outcome says whether the daemon runs.
+    /// Runs the recovery. If a failure or a cancellation ends it while daemons are stopped, starts
+    /// them again. The outcome says which run, and how to start the others.
     @Override
     public Outcome run(StepContext context, Progress progress) {
         var outcome = StepPlan.super.run(context, new RepairProgress(progress, recover()));
@@ -163,14 +172,19 @@ public record DatabaseRepair(
         if (!RepairProgress.isDone(outcome, check())) {
             return outcome;
         }
+        var survivors = survivors();
         var state = new ArrayList<Phrase>();
         if (!RepairProgress.isDone(outcome, start())) {
             boolean startFailed = outcome.states().containsKey(start()) && !progress.isStopped();
-            state.add(
-                    !startFailed && RepairSteps.succeeds(survivor(), commands().start())
-                            ? Phrase.of("repair.restarted", name())
-                            : Phrase.of("repair.leftStopped", name(), commands().start()));
+            state.addAll(
+                    startFailed
+                            ? List.of(Survivors.leftStopped(survivor()))
+                            : Survivors.startAgain(List.of(survivor())));
         }
+        if (!RepairProgress.isDone(outcome, startOthers())) {
+            state.addAll(Survivors.startAgain(survivors.others()));
+        }
+        survivors.startByHand().ifPresent(state::add);
         if (RepairProgress.isDone(outcome, recover())) {
             state.add(Phrase.of("repair.recovered", name()));
             state.add(aftermath());
@@ -181,14 +195,24 @@ public record DatabaseRepair(
 
     /// Reports success as a caution, because the lost members remain to be removed.
     private Outcome recovered(Outcome outcome, ServerApi server) {
+        var survivors = survivors();
         var next = new ArrayList<Phrase>();
+        if (commands().stopsInstances()) {
+            next.add(Phrase.of("repair.runAgain", RepairSteps.names(survivors.reached())));
+        }
         if (RepairSteps.isUnreachable(server)) {
             next.add(Phrase.of("repair.reconnect", name()));
         }
         markLost(server).ifPresent(next::add);
+        // A notice shortens the detail, but never the headline.
+        var headline =
+                survivors
+                        .startByHand()
+                        .<Phrase>map(start -> new Phrase.Joined(" ", List.of(text("done"), start)))
+                        .orElse(text("done"));
         return new Outcome(
                 true,
-                List.of(new Remark(Tone.CAUTION, text("done"), new Phrase.Joined(" ", next))),
+                List.of(new Remark(Tone.CAUTION, headline, new Phrase.Joined(" ", next))),
                 outcome.states(),
                 outcome.followUp());
     }
@@ -199,14 +223,10 @@ public record DatabaseRepair(
 
     private Step check() {
         return RepairSteps.step(
-                name(),
+                RepairSteps.names(survivors().reached()),
                 "stillLost",
                 "",
-                new StillLost(
-                        diagnosis.counted(),
-                        diagnosis.configurations(),
-                        prober,
-                        RepairEffects.ofRecovery(diagnosis, survivor())));
+                new StillLost(this, false));
     }
 
     private Step recover() {
@@ -215,6 +235,22 @@ public record DatabaseRepair(
 
     private Step start() {
         return RepairSteps.on(survivor(), "start", commands().start());
+    }
+
+    private Step startOthers() {
+        return RepairSteps.onAll(survivors().others(), "start", AdminCommands::start);
+    }
+
+    private Step verify(List<Inspection> returning) {
+        return RepairSteps.step(
+                returning.isEmpty() ? name() : RepairSteps.names(returning),
+                returning.isEmpty() ? "verify" : "return",
+                "",
+                new RepairSteps.Verify(List.of(), diagnosis.latest(), returning));
+    }
+
+    private Survivors survivors() {
+        return Survivors.of(diagnosis);
     }
 
     private Inspection survivor() {
@@ -230,35 +266,60 @@ public record DatabaseRepair(
     }
 
     /// Checks that the quorum is still lost, since members may have been started after planning.
-    /// Fails if a majority answers or may answer, or if the cluster has a leader.
-    private record StillLost(
-            List<DatabaseMember> members,
-            List<List<DatabaseMember>> configurations,
-            Function<List<DatabaseMember>, Probes> prober,
-            List<Effect> ofRepair)
-            implements Task {
+    /// Fails if a majority answers or may answer, or if a daemon answers that must not run.
+    ///
+    /// @param afterStop false before the daemons are stopped, when it also asks the cluster for a
+    ///   leader and identifies the hosts
+    private record StillLost(DatabaseRepair plan, boolean afterStop) implements Task {
+
         @Override
         public List<Effect> effects(ClusterImage image) {
-            return ofRepair;
+            return afterStop
+                    ? List.of()
+                    : RepairEffects.ofRecovery(plan.diagnosis, plan.survivors());
         }
 
         @Override
         public void run(StepContext context) {
             var server = context.server();
+            var diagnosis = plan.diagnosis;
+            var members = diagnosis.counted();
             var probes =
-                    prober.equals(NETWORK)
+                    plan.prober.equals(NETWORK)
                             ? AnsweringMembers.probeOver(server.route(), members)
-                            : prober.apply(members);
+                            : plan.prober.apply(members);
             var answering = probes.certificates();
-            if (configurations.stream()
+            if (diagnosis.configurations().stream()
                     .anyMatch(nodes -> AnsweringMembers.quorum(nodes, answering).holds())) {
                 throw new FailedException(Phrase.of("repair.answersAgain"));
             }
             if (!members.stream().map(DatabaseMember::name).allMatch(probes.probed()::contains)) {
                 throw new FailedException(Phrase.of("repair.proxyFails"));
             }
-            if (hasLeader(server)) {
+            requireSilence(plan.lostMembers(), probes, "repair.lostAnswers");
+            var survivors = plan.survivors();
+            requireSilence(survivors.byHand(), probes, "repair.stillRuns");
+            if (afterStop) {
+                requireSilence(
+                        survivors.others().stream().map(Inspection::member).toList(),
+                        probes,
+                        "repair.stillRuns");
+            } else if (hasLeader(server)) {
                 throw new FailedException(Phrase.of("repair.hasLeader"));
+            } else {
+                RepairSteps.onEach(
+                        survivors.reached(),
+                        member ->
+                                RepairSteps.naming(
+                                        member.member(), () -> member.requireSameHost(members)));
+            }
+        }
+
+        private void requireSilence(List<String> members, Probes probes, String key) {
+            var answering = members.stream().filter(probes::answers).toList();
+            if (!answering.isEmpty()) {
+                throw new FailedException(
+                        Phrase.of(key, String.join(", ", answering), plan.commands().stop()));
             }
         }
 

@@ -15,6 +15,7 @@ import dev.pileus.model.text.Remark;
 import dev.pileus.model.text.Tone;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -24,9 +25,19 @@ import java.util.stream.Stream;
 /// and what their disks hold. Decides which repairs are offered.
 ///
 /// @param inspections one per inspected member; the last is the member that a repair runs on
-public record Diagnosis(ClusterImage image, Probes probes, List<Inspection> inspections) {
+/// @param unreached why the inspection of a member has failed, by name
+public record Diagnosis(
+        ClusterImage image,
+        Probes probes,
+        List<Inspection> inspections,
+        Map<String, Phrase> unreached) {
     public Diagnosis {
         inspections = List.copyOf(inspections);
+        unreached = Map.copyOf(unreached);
+    }
+
+    public Diagnosis(ClusterImage image, Probes probes, List<Inspection> inspections) {
+        this(image, probes, inspections, Map.of());
     }
 
     /// The diagnosed state of the cluster's database.
@@ -51,11 +62,11 @@ public record Diagnosis(ClusterImage image, Probes probes, List<Inspection> insp
     }
 
     public Diagnosis with(ClusterImage newer) {
-        return new Diagnosis(newer, probes, inspections);
+        return new Diagnosis(newer, probes, inspections, unreached);
     }
 
     public Diagnosis with(Probes newer) {
-        return new Diagnosis(image, newer, inspections);
+        return new Diagnosis(image, newer, inspections, unreached);
     }
 
     /// Returns a copy with the given inspection as the latest, replacing an earlier one of the same
@@ -64,7 +75,21 @@ public record Diagnosis(ClusterImage image, Probes probes, List<Inspection> insp
         var all = new ArrayList<>(inspections);
         all.removeIf(one -> one.member().equals(latest.member()));
         all.add(latest);
-        return new Diagnosis(image, probes, all);
+        return new Diagnosis(image, probes, all, unreached);
+    }
+
+    /// Says for each answering member with a copy that could not be inspected why not.
+    public List<Remark> failedInspections() {
+        return othersWithCopy(true).stream()
+                .filter(name -> inspectionOf(name).isEmpty())
+                .flatMap(name ->
+                        Stream.ofNullable(unreached.get(name))
+                                .map(reason ->
+                                        new Remark(
+                                                Tone.CAUTION,
+                                                Phrase.of("repair.unreached", name),
+                                                reason)))
+                .toList();
     }
 
     public Finding finding() {

@@ -1,6 +1,7 @@
 package dev.pileus.model.repair.database;
 
 import dev.pileus.client.HostAddress;
+import dev.pileus.model.change.StepPlan;
 import dev.pileus.model.hosts.AdminCommands;
 import dev.pileus.model.hosts.CommandShell;
 import dev.pileus.model.hosts.HostReply;
@@ -87,6 +88,8 @@ public record Inspection(
                     failed("repair.refused", command + "\n" + output);
             case HostReply.NotConnected(_, var output) ->
                     new Attempt.Failed(unreached, output, Phrase.of("repair.ssh.advice", host));
+            case HostReply.Refused(var reason) ->
+                    new Attempt.Failed(Phrase.of("repair.refused"), "", reason);
             default -> new Attempt.Failed(unreached, "", failure.reason());
         };
     }
@@ -109,6 +112,18 @@ public record Inspection(
                 .filter(holder -> holder.isAt(address))
                 .map(Holder::name)
                 .findFirst();
+    }
+
+    /// Fails unless the shell still leads to the member's database. Does nothing if the name was
+    /// never verified.
+    void requireSameHost(List<DatabaseMember> known) {
+        if (isVerified) {
+            var own = OwnAddress.parse(RepairSteps.output(shell, OwnAddress.command(commands), ""));
+            if (!identify(own, raft, known).equals(Optional.of(member))) {
+                throw new StepPlan.FailedException(
+                        Phrase.of("repair.otherHost", commands.stateDirectory()));
+            }
+        }
     }
 
     /// Returns whether the member is a voter or a stand-by by its own Raft configuration.

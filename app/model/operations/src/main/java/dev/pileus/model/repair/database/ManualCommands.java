@@ -49,20 +49,31 @@ public record ManualCommands(AdminCommands commands, String copy) {
     }
 
     private Procedure recovery() {
+        boolean othersFollow = commands.product() == Product.PILEUS;
+        var steps = new ArrayList<>(List.of(instruction("compare", commands.show())));
+        if (commands.product() == Product.LXD) {
+            steps.add(new Instruction(Phrase.of("repair.others.lxd"), List.of()));
+        }
+        steps.add(
+                othersFollow
+                        ? new Instruction(Phrase.of("repair.others.pileus"), List.of())
+                        : instruction("stopOthers", commands.stop()));
+        steps.add(
+                instruction(
+                        "recover",
+                        commands.stop(),
+                        commands.backUp(copy),
+                        commands.recover(),
+                        commands.start()));
+        if (!othersFollow) {
+            steps.add(instruction("startOthers", commands.start()));
+        }
+        steps.add(new Instruction(Phrase.of("repair.lost.any"), List.of()));
         return new Procedure(
                 Phrase.of("repair.byHand.recovery"),
                 Phrase.of("repair.byHand.recovery.explanation"),
                 RepairSteps.instancesStop(commands, Phrase.of("repair.byHand.survivor")),
-                List.of(
-                        instruction("compare", commands.show()),
-                        new Instruction(DatabaseRepair.otherSurvivors(commands), List.of()),
-                        instruction(
-                                "recover",
-                                commands.stop(),
-                                commands.backUp(copy),
-                                commands.recover(),
-                                commands.start()),
-                        new Instruction(Phrase.of("repair.lost.any"), List.of())));
+                steps);
     }
 
     private Procedure raftNodeRemoval() {

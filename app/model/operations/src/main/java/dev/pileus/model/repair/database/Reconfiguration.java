@@ -78,7 +78,7 @@ record Reconfiguration(List<MovingMember> members, AdminCommands commands, Strin
         if (hasArchive(source)) {
             send(source);
         } else {
-            MovingMember.onEach(
+            RepairSteps.onEach(
                     besides(source),
                     member -> member.run(forgetSpares() + " && " + commands.edit(current)));
         }
@@ -86,7 +86,7 @@ record Reconfiguration(List<MovingMember> members, AdminCommands commands, Strin
 
     private void send(MovingMember source) {
         var archive = download(source);
-        MovingMember.onEach(besides(source), member -> member.run(upload(), archive));
+        RepairSteps.onEach(besides(source), member -> member.run(upload(), archive));
     }
 
     private List<MovingMember> besides(MovingMember source) {

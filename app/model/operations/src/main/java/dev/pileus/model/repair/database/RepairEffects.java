@@ -19,8 +19,9 @@ import java.util.List;
 final class RepairEffects {
     private RepairEffects() {}
 
-    static List<Effect> ofRecovery(Diagnosis diagnosis, Inspection survivor) {
-        var effects = new ArrayList<>(ofStop(survivor.commands(), List.of(survivor.member())));
+    static List<Effect> ofRecovery(Diagnosis diagnosis, Survivors survivors) {
+        var commands = survivors.recovered().commands();
+        var effects = new ArrayList<>(ofStop(commands, survivors.names()));
         diagnosis
                 .othersWithCopy(false)
                 .forEach(member -> effects.addAll(storedOn(member, diagnosis.image())));
@@ -29,9 +30,7 @@ final class RepairEffects {
                         .certainIf(false));
         effects.addAll(
                 MicroCloud.ofRepair(
-                        diagnosis.image(),
-                        survivor.commands().product(),
-                        "microcloud.repair.quorum"));
+                        diagnosis.image(), commands.product(), "microcloud.repair.quorum"));
         return effects;
     }
 

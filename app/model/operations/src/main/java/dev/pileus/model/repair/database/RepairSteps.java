@@ -19,6 +19,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /// The steps and cautions that the repair plans share.
 final class RepairSteps {
@@ -32,7 +37,58 @@ final class RepairSteps {
 
     /// Creates a step that runs a command on an inspected member.
     static Step on(Inspection member, String action, String command) {
-        return step(member.member(), action, command, new Command(member.shell(), command));
+        return onAll(List.of(member), action, _ -> command);
+    }
+
+    /// Creates a step that runs a command on inspected members, all at once.
+    static Step onAll(
+            List<Inspection> members, String action, Function<AdminCommands, String> command) {
+        var calls =
+                members.stream()
+                        .map(member -> new Call(member, command.apply(member.commands())))
+                        .toList();
+        var shown =
+                calls.stream()
+                        .map(call ->
+                                (calls.size() == 1 ? "" : "# " + call.member().member() + "\n")
+                                        + call.command())
+                        .collect(Collectors.joining("\n"));
+        return step(names(members), action, shown, new Command(calls));
+    }
+
+    static String names(List<Inspection> members) {
+        return members.stream().map(Inspection::member).sorted().collect(Collectors.joining(", "));
+    }
+
+    /// Runs an action on all members concurrently, since the first daemon to start waits for the
+    /// others.
+    ///
+    /// @throws FailedException with the failures of all members, after all have ended
+    static <M> void onEach(List<M> members, Consumer<M> work) {
+        var failures = new ConcurrentLinkedQueue<Phrase>();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            members.forEach(member ->
+                    threads.execute(() -> {
+                        try {
+                            work.accept(member);
+                        } catch (RuntimeException failure) {
+                            failures.add(FailedException.wordsOf(failure));
+                        }
+                    }));
+        }
+        if (!failures.isEmpty()) {
+            throw new FailedException(new Phrase.Joined("\n", List.copyOf(failures)));
+        }
+    }
+
+    /// Does work on a member, and puts the member's name before the message of its failure.
+    static void naming(String member, Runnable work) {
+        try {
+            work.run();
+        } catch (FailedException failure) {
+            throw new FailedException(
+                    new Phrase.Joined(": ", List.of(Phrase.verbatim(member), failure.words())));
+        }
     }
 
     /// Returns a warning that stopping these members' daemons stops their instances; none if the
@@ -68,7 +124,7 @@ final class RepairSteps {
         try {
             return switch (shell.run(command, input)) {
                 case HostReply.Succeeded(var output) -> output;
-                case HostReply.Exited(_, var output) ->
+                case HostReply.Exited(_, var output) when !output.isEmpty() ->
                         throw new FailedException(Phrase.verbatim(output));
                 case HostReply.NotConnected(var host, var output) ->
                         throw new FailedException(Phrase.of("repair.noConnection", host, output));
@@ -82,10 +138,22 @@ final class RepairSteps {
         }
     }
 
-    private record Command(CommandShell shell, String command) implements Task {
+    private record Call(Inspection member, String command) {
+
+        void run() {
+            output(member.shell(), command, "");
+        }
+    }
+
+    private record Command(List<Call> calls) implements Task {
+
         @Override
         public void run(StepContext context) {
-            output(shell, command, "");
+            if (calls.size() == 1) {
+                calls.getFirst().run();
+            } else {
+                onEach(calls, call -> naming(call.member().member(), call::run));
+            }
         }
     }
 
@@ -94,9 +162,16 @@ final class RepairSteps {
     ///
     /// @param addresses new addresses of members, which the client does not know yet
     /// @param member the member on which the repair ran, if it was a single one
-    record Verify(List<String> addresses, Optional<Inspection> member) implements Task {
+    /// @param returning further members, which must be ready and not listed as offline
+    record Verify(List<String> addresses, Optional<Inspection> member, List<Inspection> returning)
+            implements Task {
         private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
         private static final int ATTEMPTS = 60;
+        private static final Duration RETURN_TIMEOUT = Duration.ofMinutes(3);
+
+        Verify(List<String> addresses, Optional<Inspection> member) {
+            this(addresses, member, List.of());
+        }
 
         @Override
         public void run(StepContext context) {
@@ -108,6 +183,34 @@ final class RepairSteps {
                     .times(ATTEMPTS)
                     .poll(() -> works(server), works -> works || context.isStopped())) {
                 throw new FailedException(Phrase.of("repair.notYet"));
+            }
+            var absent =
+                    Retry.every(POLL_INTERVAL)
+                            .within(RETURN_TIMEOUT)
+                            .poll(
+                                    () -> absent(server),
+                                    left -> left.isEmpty() || context.isStopped());
+            if (!absent.isEmpty()) {
+                throw new FailedException(Phrase.of("repair.notBack", names(absent)));
+            }
+        }
+
+        private List<Inspection> absent(ServerApi server) {
+            return returning.stream()
+                    .filter(other ->
+                            isListedOffline(other, server)
+                                    || !succeeds(other, other.commands().ready()))
+                    .toList();
+        }
+
+        private static boolean isListedOffline(Inspection other, ServerApi server) {
+            try {
+                return server.members().list().stream()
+                        .anyMatch(listed ->
+                                listed.serverName().equals(other.member())
+                                        && listed.condition() == MemberStatus.OFFLINE);
+            } catch (ClientException unread) {
+                return !unread.isUnreachable();
             }
         }
 

@@ -45,7 +45,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class DatabaseRepairTest {
-    private static final int UP_TO_START = 5;
+    private static final int UP_TO_START = 6;
 
     @TempDir private Path folder;
 
@@ -68,8 +68,8 @@ class DatabaseRepairTest {
                     INCUS  | m3    | 1 | The instances on m3 will stop.
                     LXD    | m3    | 1 | The instances on m3 will stop.
                     PILEUS | m3    | 0 | ''
-                    INCUS  | m3 m4 | 3 | Stop the daemons of the other surviving members
-                    LXD    | m3 m4 | 3 | Reconfigure the cluster
+                    INCUS  | m3 m4 | 3 | The daemons of m4 must be stopped by hand
+                    LXD    | m3 m4 | 4 | Reconfigure the cluster
                     PILEUS | m3 m4 | 1 | Not inspected, and possibly newer: m4.
                     """)
     void warnsAsEachProductNeeds(Product product, String answering, int count, String text) {
@@ -215,7 +215,7 @@ class DatabaseRepairTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, false", "3, false", "4, true"})
+    @CsvSource({"2, false", "3, false", "5, true"})
     void startsTheDaemonAgainWhenCancelled(int steps, boolean recovered) {
         var host = host();
 
@@ -292,6 +292,7 @@ class DatabaseRepairTest {
                 .containsSequence(
                         plan.steps().subList(1, UP_TO_START).stream()
                                 .map(StepPlan.Step::command)
+                                .filter(command -> !command.isEmpty())
                                 .toList());
         assertThat(recovery.cautions()).hasSize(1);
         assertThat(recovery.steps().getLast().text().in(ENGLISH)).contains("by force", "never");
