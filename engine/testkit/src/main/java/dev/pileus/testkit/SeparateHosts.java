@@ -60,6 +60,11 @@ public final class SeparateHosts implements AutoCloseable {
         return start(daemon, BareHost.Init.SYSTEMD, prepare.andThen(daemon::awaitReadiness));
     }
 
+    /// Forms such a cluster with another number of members than three.
+    public static SeparateHosts withSystemd(BareDaemon daemon, int members) throws IOException {
+        return start(daemon, BareHost.Init.SYSTEMD, daemon::awaitReadiness, members);
+    }
+
     /// Forms such a cluster of an older version; see [BareDaemon#update].
     public static SeparateHosts beforeUpdate(BareDaemon daemon) throws IOException {
         return start(daemon, BareHost.Init.SYSTEMD, daemon::useOlderVersion);
@@ -67,12 +72,18 @@ public final class SeparateHosts implements AutoCloseable {
 
     private static SeparateHosts start(
             BareDaemon daemon, BareHost.Init init, Consumer<BareHost> prepare) throws IOException {
+        return start(daemon, init, prepare, 3);
+    }
+
+    private static SeparateHosts start(
+            BareDaemon daemon, BareHost.Init init, Consumer<BareHost> prepare, int members)
+            throws IOException {
         if (!IsolatedJvm.isCurrent()) {
             throw new IllegalStateException("Mark the test with @InIsolatedNetwork");
         }
         var started = new SeparateHosts(init);
         try {
-            started.boot(init);
+            started.boot(init, members);
             started.servers().forEach(prepare);
             started.hosts.startDaemons(daemon);
             started.form(daemon);
@@ -84,11 +95,11 @@ public final class SeparateHosts implements AutoCloseable {
         }
     }
 
-    private void boot(BareHost.Init init) throws IOException {
+    private void boot(BareHost.Init init, int members) throws IOException {
         var ssh = Files.createDirectory(hosts.root().resolve("ssh"));
         LoopbackSsh.writeLogin(ssh, SSH_PORT);
         Files.writeString(ssh.resolve("sshd_config"), LoopbackSsh.keyOnly(Path.of("/etc/testkit")));
-        hosts.boot(3);
+        hosts.boot(members);
         for (var host : servers()) {
             // Without ARP, packets to a host that is off or cut off vanish; see `init.sh`.
             var mac = host.run("cat", "/sys/class/net/eth0/address");
@@ -153,6 +164,19 @@ public final class SeparateHosts implements AutoCloseable {
         return new PeerMember(host.name(), address, host.socket(), state, -1, state);
     }
 
+    /// Boots one more host with an sshd and a standalone Incus 7. Needs [#withSystemd].
+    public BareHost addNewcomer(String name) throws IOException {
+        var host = hosts.add(name);
+        startSshd(host, sshConfig().resolveSibling(""));
+        host.startIncus();
+        return host;
+    }
+
+    /// Returns the file for `ssh -F` and `PILEUS_SSH_CONFIG`.
+    public Path sshConfig() {
+        return hosts.root().resolve("ssh/ssh_config");
+    }
+
     public List<BareHost> servers() {
         return hosts.servers();
     }
@@ -165,7 +189,7 @@ public final class SeparateHosts implements AutoCloseable {
     ///
     /// @param address a host's address, or a placeholder for it
     public String destination(String address) {
-        return "-F %s/ssh/ssh_config root@%s".formatted(hosts.root(), address);
+        return "-F %s root@%s".formatted(sshConfig(), address);
     }
 
     /// Splits the network until [#heal()]: the test and this host reach only each other. Packets
