@@ -129,7 +129,7 @@ public record DaemonRestartPlan(DiagnosisService service, String member, Cluster
         if (votes() && !losesQuorum()) {
             var margin = quorumRemark(Tone.NEUTRAL, "quorum.holds");
             effects.add(
-                    Effect.of(Effect.Kind.LESS_MARGIN, Affected.DATABASE, KEY + "effect.vote")
+                    Effect.of(Effect.Kind.NOTE, Affected.DATABASE, KEY + "vote")
                             .because(margin.sentences()));
         }
         var busy =
@@ -142,10 +142,10 @@ public record DaemonRestartPlan(DiagnosisService service, String member, Cluster
                     Effect.of(
                                     Effect.Kind.RESTARTS,
                                     Affected.Type.MEMBER.named(member),
-                                    KEY + "effect.operations")
+                                    KEY + "operations")
                             .because(
                                     Phrase.of(
-                                            KEY + "effect.operations.detail",
+                                            KEY + "operations.detail",
                                             Phrase.firstOf(busy, 4, ", "))));
         }
         return effects;
